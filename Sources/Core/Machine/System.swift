@@ -148,6 +148,8 @@ public enum Metric: Equatable, Sendable {
   case errorAnswer(request: UInt64)
   /// The node's program has ended, and only a restart of the node starts it again.
   case programEnded
+  /// The node's program has accepted a connection from a client's program.
+  case connectionAccepted
   /// A named resource, such as `window`, became saturated (true) or available again (false).
   case saturated(String, Bool)
   /// The node has entered a named mode, such as `SYNC_WS`. Reports draw modes as bands over time.

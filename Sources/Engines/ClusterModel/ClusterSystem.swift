@@ -172,6 +172,13 @@ package struct ClusterSystem: CompiledModel {
     factProperties.firstIndex(of: property).map { index in shared { $0.exercised[index] } }
   }
 
+  /// Says which fact the monitor of a property has lost in some state; nil if none.
+  package func doubt(about property: String) -> String? {
+    factProperties.firstIndex(of: property).flatMap { index in
+      shared { $0.typed.monitors.doubts.dropFirst(index).first ?? nil }
+    }
+  }
+
   /// The limits that the search has reached so far, and other things that weaken its verdicts.
   package var record: SearchRecord {
     shared {

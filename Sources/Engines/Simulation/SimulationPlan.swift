@@ -67,6 +67,13 @@ public struct SimulationPlan: Sendable {
   public var isLoadEndless = false
   /// The time that the run gets for its progress after ``duration``.
   package var settling = SettlingPlan()
+  /// Whether requests must succeed beside these faulty nodes.
+  package var owesProgress: @Sendable (_ dead: NodeSet, _ byzantine: NodeSet) -> Bool = {
+    $0.isEmpty && $1.isEmpty
+  }
+  package var signOfService = SignOfService.success
+  /// The stages of the loads in which requests should be due.
+  package var stages: [StagePlan] = []
   package var measurement = MeasurementPlan()
   /// The faults after which the time to recover is measured.
   package var faultWindows: [FaultWindow] = []

@@ -159,7 +159,10 @@ extension Simulator {
   /// - Parameter due: The due time of the step's input, in microseconds.
   func record(_ metric: Metric, _ host: Int, due: UInt64) {
     let isCorrect = hosts[host].isCorrect
-    requestWaits?.record(metric, at: host, now: now, step: recorder.events)
+    if isCorrect {
+      requestWaits?.record(metric, at: host, now: now, step: recorder.events)
+      watchService(metric, at: host, due: due)
+    }
     guard case .milestone(let milestone, let slot) = metric else {
       if case .taskPaused = metric {
         // One pause can stop a task again after a restart.
@@ -179,6 +182,7 @@ extension Simulator {
     if !triggers.isEmpty, change != .unlatch { fireTriggers(after: .fact(label), at: host) }
     guard hosts[host].isCorrect else { return nil }
     tally.emitted[Int(label)] += 1
+    if awaitsFact, change != .unlatch { watchService(fact: label) }
     if hosts[host].recoveryFact == label, change != .unlatch { hosts[host].recoveryFact = nil }
     return RunPosition(step: step, microseconds: now, node: hosts[host].identity.index)
   }

@@ -45,6 +45,7 @@ extension Simulator {
     }
     recorder.finish(into: &record)
     record.ending = ending
+    finishService(in: &record)
     record.factCounts = (0..<factTypeCount).map { tally.emitted[$0] }
     record.properties = verdicts(at: end, ending)
     record.specs = nodes.specResults
@@ -123,6 +124,7 @@ extension Simulator {
     record.totalEvents = recorder.events
     record.stoppedNodes = stoppedNodes
     record.hasAnswer = meter.load.hasAnswer
+    record.firstSuccesses = service.successes
     assertInvariants(isAtRest: record.ending == .quiet)
     return record
   }

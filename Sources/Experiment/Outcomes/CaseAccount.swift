@@ -33,6 +33,10 @@ package struct CaseAccount: Canonical {
   private var total = Outcomes()
   /// The best values of any one run.
   private var best = Outcomes(unreached: .max)
+  private var sightings: [Sighting] = []
+  private var hasFault = false
+  /// Whether a fault has met a system that had shown that it works.
+  private var hasFaultInService = false
 
   /// These faults change what a node could read. A fix may leave it nothing to notice.
   private static let passiveKinds = [
@@ -59,6 +63,7 @@ package struct CaseAccount: Canonical {
     total.answered = record.load.completed + record.load.rejected
     total.unreached = record.unreachedEvents
     best = total
+    Sighting.merge(record.sightings, into: &sightings)
   }
 
   /// The account of a complete search, which counts as one run.
@@ -79,7 +84,27 @@ package struct CaseAccount: Canonical {
     hasFailure = verdicts.contains { $1 == .violated || $1 == .presumablyViolated }
   }
 
+  /// Counts the faults of any run of a hunt, even of one with less load.
+  ///
+  /// - Parameter duration: That of the case. A hunt aims its faults at this time, so a system that
+  ///   begins to work later meets hardly any.
+  package mutating func countFaults(of record: RunRecord, within duration: Ticks) {
+    hasFault =
+      hasFault || record.faults.contains { $0.injected > 0 }
+      || record.listedFaults.contains { $0.uncountedKind != nil }
+    // These attack for as long as they run.
+    let hasAttacker = record.faults.contains {
+      ["twin", ListedFault.alteredBuild].contains($0.kind) && $0.effective > 0
+    }
+    if record.startOfService <= duration, record.hasFaultInService || hasAttacker {
+      hasFaultInService = true
+    }
+  }
+
   package mutating func merge(_ other: Self) {
+    Sighting.merge(other.sightings, into: &sightings)
+    hasFault = hasFault || other.hasFault
+    hasFaultInService = hasFaultInService || other.hasFaultInService
     runs &+= other.runs
     exercised = Self.union(exercised, other.exercised)
     vacuous = Self.union(vacuous, other.vacuous)
@@ -114,9 +139,14 @@ package struct CaseAccount: Canonical {
     let idle = listed.filter { demands.requires($0) && !($0.isRole && hasFailure) }
     let all =
       demands.impossible + idle.compactMap { $0.gap(after: runs) } + lostEvents(demands)
-      + (hasFailure ? [] : lackOfAnswers(demands) + idleNeeds(demands) + uncheckedModules(demands))
+      + (hasFailure ? [] : lackOfService(demands) + idleNeeds(demands) + uncheckedModules(demands))
       + unexercisedProperties(demands)
-    return all.isEmpty && !hasFailure ? lackOfAnyProperty(demands) : all
+    return all.isEmpty && !hasFailure ? lackOfAnyProperty(demands) + lackOfFaults(demands) : all
+  }
+
+  /// The paths of the patterns that no line has matched.
+  package var unmatchedPatterns: [String] {
+    sightings.filter { $0.kind == .pattern && !$0.isSeen }.map(\.path)
   }
 
   private func unexercisedProperties(_ demands: CaseDemands) -> [Requirement] {
@@ -135,10 +165,23 @@ package struct CaseAccount: Canonical {
     refused.filter { demands.requiresModules && !(exercised + vacuous).contains($0.subject) }
   }
 
-  private func lackOfAnswers(_ demands: CaseDemands) -> [Requirement] {
-    guard demands.requiresAnswer, !hasAnswer else { return [] }
-    let reason = hasRequest ? "no request got an answer" : "no client made a request"
+  private func lackOfService(_ demands: CaseDemands) -> [Requirement] {
+    let unseen = sightings.filter { !$0.isSeen && demands.requires($0) }
+    guard demands.requiresAnswer, !hasAnswer else { return unseen.map(\.gap) }
+    let reason = hasRequest ? "no request succeeded" : "no client made a request"
     return [Requirement("completed", uncheckedBecause: reason, path: "clients")]
+      + unseen.filter { $0.kind != .success }.map(\.gap)
+  }
+
+  private func lackOfFaults(_ demands: CaseDemands) -> [Requirement] {
+    guard demands.requiresAnyFault else { return [] }
+    guard hasFault else {
+      let reason = "no run had a fault; make more runs, or allow faults under 'assumes'"
+      return [Requirement("faults", uncheckedBecause: reason)]
+    }
+    guard let sign = demands.signOfService, !hasFaultInService else { return [] }
+    let reason = "no fault came after \(sign); raise 'duration', or make more runs"
+    return [Requirement("duration", uncheckedBecause: reason)]
   }
 
   private func idleNeeds(_ demands: CaseDemands) -> [Requirement] {

@@ -31,6 +31,8 @@ package struct CaseAggregator: Sendable {
   package var meaning: @Sendable (String) -> String? = { _ in nil }
   /// Returns whether the property with this name demands progress.
   package var demandsProgress: @Sendable (String) -> Bool = { _ in true }
+  /// The demands on all seeds of the case, if only some of them are run.
+  package var demandsOnAllSeeds: CaseDemands?
   package var totals = CaseTotals()
 
   package init(
@@ -115,6 +117,8 @@ package struct CaseAggregator: Sendable {
     report.gaps = totals.account.gaps(against: expectations.demands).filter { gap in
       !report.properties.contains { $0.name == gap.subject }
     }
+    report.gapsOfFewSeeds = demandsOnAllSeeds.map(totals.account.gaps)?.map(\.reason) ?? []
+    report.unmatchedPatterns = totals.account.unmatchedPatterns
     // A bound on time or on completed requests demands progress too, as a monitor may.
     report.checksOnlySafety =
       totals.account.checksOnlySafety(demandsProgress: demandsProgress)

@@ -32,9 +32,17 @@ package struct CaseDemands: Sendable {
   /// The paths of its listed faults of those kinds. Another fault of a kind is no substitute.
   package var neededEntries: [String] = []
   /// Whether each role must start, and each Byzantine role attack.
-  package var requiresRoles = false
-  /// Whether some request must get an answer.
+  private var requiresRoles = false
+  /// Whether some request must succeed.
   package var requiresAnswer = false
+  /// The kinds of ``Sighting`` of which some run must show each.
+  package var sightings: [Sighting.Kind] = []
+  /// The exceptions from that.
+  package var waivedSightings: [(kind: Sighting.Kind, name: String)] = []
+  /// Whether some run must have a fault.
+  package var requiresAnyFault = false
+  /// The event that some fault must follow, in words; nil if the case has no sign that it works.
+  package var signOfService: String?
   /// Whether some run must be checked against each module that was asked for.
   package var requiresModules = true
   package var events: Events?
@@ -42,6 +50,17 @@ package struct CaseDemands: Sendable {
   package var impossible: [Requirement] = []
 
   package init() {}
+
+  /// Demands that each role starts, attacks, logs and connects, as far as it is meant to.
+  package mutating func requireRoles() {
+    if !requiresRoles { sightings += [.log, .connection] }
+    requiresRoles = true
+  }
+
+  package func requires(_ sighting: Sighting) -> Bool {
+    sightings.contains(sighting.kind)
+      && !waivedSightings.contains { $0.kind == sighting.kind && $0.name == sighting.name }
+  }
 
   func requires(_ fault: ListedFault) -> Bool {
     if idleKinds.contains(fault.kind) { return false }

@@ -56,6 +56,10 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
   public var agreesWithRealSignatures: Bool?
   /// The faults and other requests that no seed has checked, apart from properties and figures.
   package var gaps: [Requirement] = []
+  /// The reasons why a whole sweep with only these runs would be inconclusive.
+  package var gapsOfFewSeeds: [String] = []
+  /// The paths of the patterns that no line of a log has matched.
+  package var unmatchedPatterns: [String] = []
   /// Whether no run has checked a property of progress, and no figure has a bound.
   package var checksOnlySafety = false
   /// Whether reports open on an expected mismatch with a module, and not on the damage it does.

@@ -32,8 +32,15 @@ package struct RunRecord: HasMeasurements {
   package var listedFaults: [ListedFault] = []
   /// The events of a file that their clients should repeat, and that had not even one outcome.
   package var unreachedEvents: UInt64 = 0
-  /// Whether a request has got an answer or an error, if only after the duration.
+  /// Whether a request has got its outcome, if only after the duration. An error is none.
   package var hasAnswer = false
+  /// For each kind of request that was sent, by its index, the time of its first success.
+  package var firstSuccesses = OrderedMap<Int, Ticks>()
+  package var sightings: [Sighting] = []
+  /// When the system first showed that it works; `Ticks.never` if not within the duration.
+  package var startOfService = Ticks.never
+  /// Whether a fault has begun after that, within the duration.
+  package var hasFaultInService = false
 
   package init(seed: UInt64) { self.seed = seed }
 
@@ -132,8 +139,8 @@ package struct RequestCounts: Canonical {
 
   package init() {}
 
-  /// Whether any request has got an answer. An error is one.
-  package var hasAnswer: Bool { completed > 0 || rejected > 0 || errors > 0 }
+  /// Whether any request has got its outcome. An error is none.
+  package var hasAnswer: Bool { completed > 0 || rejected > 0 }
 
   package static func += (left: inout Self, right: Self) {
     left.offered &+= right.offered

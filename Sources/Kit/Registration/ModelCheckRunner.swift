@@ -151,6 +151,10 @@ struct ModelCheckRunner {
         evidence.coverage = .partial
         premises.append("a monitor needed facts that it had discarded")
       }
+      if let doubt = cluster?.doubt(about: property.name), evidence.run == nil {
+        evidence.coverage = .partial
+        premises.append(doubt)
+      }
       var result = ModelCheckResult.CheckedProperty(
         name: property.name, about: property.about, tla: property.tla, verdict: evidence.verdict,
         expected: nil, example: example)

@@ -23,6 +23,8 @@ package struct ProgressDemand: Equatable, Sendable {
   package var namesCrashed = false
   /// Whether it names `abandoned`, which can excuse a dead client.
   package var namesAbandoned = false
+  /// The names of the facts that can end one of its waits.
+  package var awaitedFacts: [String] = []
 
   /// Whether it demands anything.
   package var isProgress: Bool { isLiveness || hasOwnDeadline || awaitsHealing }
@@ -42,6 +44,7 @@ extension ProgressDemand {
     needsLivenessPhase = formula.needsLivenessPhase
     namesCrashed = formula.names("crashed")
     namesAbandoned = formula.names("abandoned")
+    awaitedFacts = formula.awaitedPropositions
   }
 }
 

@@ -20,6 +20,8 @@ package struct RunRequest: Sendable {
   package var maxEventsInDuration = UInt64.max
   /// The reason to go on after the duration.
   package var goal = SettlingPlan.Goal.allVerdicts
+  /// The event after which a fault counts as one that a working system has met.
+  package var signOfService = SignOfService.success
   /// If set, the trace holds only the events with these numbers, and their state changes. If
   /// nil, it holds all events in `captured`.
   package var keptEvents: [UInt64]?

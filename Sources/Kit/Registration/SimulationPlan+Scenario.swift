@@ -64,6 +64,7 @@ extension SimulationPlan {
     measurement = MeasurementPlan(
       start: groups.map(\.load.start).min() ?? .zero, warmup: scenario.warmup,
       end: loads.isEmpty ? nil : scenario.loadEnd)
+    stages = scenario.sendingStages
     measurement.clients = clients
     measurement.mixes = groups.map { ($0.nodes, $0.mix) }
     measurement.setParts(scenario.parts(around: faultWindows), duration: duration)

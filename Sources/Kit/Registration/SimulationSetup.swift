@@ -48,9 +48,7 @@ struct SimulationSetup<N: Node> {
         refused.append(SpecResult(binding.name, refusal: error.reason))
       }
     }
-    let checked = properties.filter {
-      request.property.map([$0.name].contains) ?? scenario.properties.contains($0.name)
-    }
+    let checked = properties.filter { isChecked($0.name) }
     let narrating = narrator.map(NarratingMonitor.init)
     let simulator = Simulator(
       nodes, cryptographer: cryptographer, plan: plan,
@@ -78,6 +76,10 @@ struct SimulationSetup<N: Node> {
       outcome.exported = export.make(nodes, cryptographer)
     }
     return outcome
+  }
+
+  private func isChecked(_ property: String) -> Bool {
+    request.property.map { $0 == property } ?? scenario.properties.contains(property)
   }
 
   private func makeFactNamer(byzantine: NodeSet) -> FactNamer? {
@@ -112,6 +114,13 @@ struct SimulationSetup<N: Node> {
     plan.eventLimit = min(limit, request.maxEventsInDuration)
     plan.settling.eventLimit = limit
     plan.settling.goal = request.goal
+    plan.signOfService = request.signOfService
+    if isChecked(RequestWaits.property) {
+      let allowances = scenario.allowances
+      plan.owesProgress = { dead, byzantine in
+        allowances.allSatisfy { $0.owesProgress(dead: dead, byzantine: byzantine) }
+      }
+    }
     return plan
   }
 }
@@ -126,6 +135,9 @@ extension Simulator {
       in: record.measured, rules: injectedRules, begun: begunFaults, blocking: blockingPartitions,
       storeFaults: { name in injectedStoreFaults.filter { stores[Int($0.store.index)] == name } },
       hasInjected: { hasInjected($0, at: $1) })
+    record.sightings =
+      scenario.sightings(ofStagesBut: idleStages)
+      + scenario.sightings(ofKinds: record.firstSuccesses)
     record.unreachedEvents = UInt64(scenario.unreachedEventCount(answers: answerCount))
     return RunOutcome(
       record: record, captured: captured, journal: journal, performedSteps: performedSteps,

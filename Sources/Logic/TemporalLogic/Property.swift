@@ -108,11 +108,6 @@ package struct FormulaProperty<Fact: Sendable>: Sendable {
   /// Whether the formula compares something with a parameter of the run, such as the quorum.
   package var usesParameter: Bool { text.usesParameter }
 
-  /// The names of the facts whose fields the formula adds up.
-  package var summedPropositions: [String] {
-    text.atoms.flatMap(\.summedPatterns).map { schema.propositions[$0.proposition].name }
-  }
-
   /// Whether the formula has a time bound.
   package var hasTimeBound: Bool { text.bound != nil }
 

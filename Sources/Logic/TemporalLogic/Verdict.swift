@@ -29,6 +29,17 @@ package struct MonitorResult: Canonical {
 
   /// The time at which `obligation` became pending, in microseconds, if known.
   package var pendingSince: UInt64?
+  /// Whether it is inconclusive because a fact may be lost. No other run makes up for that.
+  private var isDoubt = false
+
+  /// The reason, if the result is inconclusive in that way.
+  package var doubt: String? { isDoubt ? obligation : nil }
+
+  /// Creates an inconclusive result, of a run that may have lost a fact.
+  package init(doubt reason: String) {
+    self.init(.inconclusive, obligation: reason)
+    isDoubt = true
+  }
 
   package init(_ verdict: Verdict, violation: Violation? = nil, obligation: String? = nil) {
     self.verdict = verdict

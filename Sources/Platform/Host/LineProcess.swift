@@ -16,28 +16,19 @@ package final class LineProcess {
     case ended(code: Int?)
     case timedOut(afterMicroseconds: UInt64)
     case lineTooLong
+    case logTooLong
   }
 
   /// The maximum length of a line of output.
   package static let maxLineBytes = 16 << 20
   private static let maxErrorBytes = 16_384
-  /// The start of the note in ``recentErrors``.
-  package static let gapMark = "… "
+  /// The most standard error that one exchange may have.
+  package static let maxLogBytes = 256 << 20
 
   /// The end of what the child has written to its standard error.
   package private(set) var errorTail: [UInt8] = []
-  /// The start of what the child has written there during the last exchange, and its whole length.
-  private var errorHead = [UInt8]()
-  private var recentErrorBytes = 0
-
-  /// The standard error of the last exchange. If it is long, a note replaces its middle.
-  package var recentErrors: [UInt8] {
-    let rest = recentErrorBytes - errorHead.count
-    if rest <= errorTail.count { return errorHead + errorTail.suffix(rest) }
-    return errorHead
-      + Array("\n\(Self.gapMark)\(rest - errorTail.count) bytes are left out …\n".utf8)
-      + errorTail
-  }
+  /// All that it has written there during the last exchange.
+  package private(set) var recentErrors: [UInt8] = []
 
   /// This side keeps both ends of `input` open, so that a write to a dead child raises no SIGPIPE.
   private let input: Pipe
@@ -130,8 +121,7 @@ package final class LineProcess {
   package func exchange(
     _ line: [UInt8], timeoutMicroseconds: UInt64, shouldStop: () -> Bool = { false }
   ) throws(Failure) -> [UInt8] {
-    errorHead = []
-    recentErrorBytes = 0
+    recentErrors = []
     exchangeCount += 1
     // Now and then, the system may move this thread to a processor with less work.
     let mayMove = isSharingProcessor && exchangeCount.isMultiple(of: 512)
@@ -156,6 +146,7 @@ package final class LineProcess {
       // A long gap means that this process was suspended, which is not the child's fault.
       waited += min(ProcessClock.elapsedMicroseconds - start, 200_000) + 1
       if ready.errors { readErrors() }
+      guard recentErrors.count <= Self.maxLogBytes else { throw .logTooLong }
       if ready.output {
         let count = readSome(from: output.reading)
         if count == 0 { throw .ended(code: waitForExit(microseconds: 1_000_000)) }
@@ -195,10 +186,9 @@ package final class LineProcess {
   private func readErrors() {
     let count = readSome(from: errors.reading)
     isErrorOpen = count > 0
-    errorHead += buffer[..<min(count, Self.maxErrorBytes - errorHead.count)]
+    if recentErrors.count <= Self.maxLogBytes { recentErrors += buffer[..<count] }
     errorTail += buffer[..<count]
     errorTail.removeFirst(max(errorTail.count - Self.maxErrorBytes, 0))
-    recentErrorBytes += count
   }
 
   /// Returns the child's exit code; nil if it still runs after this time.

@@ -72,10 +72,24 @@ struct ExternalSystem: Sendable {
     outcome.loadedFiles = session.binaryWatch.loadedFiles
     let loop: String? =
       session.pausedTasks.hiddenLoop ?? session.binaryWatch.lastingSpin(in: scenario)
-    if let reason = loop ?? session.logDoubt, session.firstPanic == nil {
-      outcome.record.leavePanicUndecided(reason)
+    if let loop, session.firstPanic == nil { outcome.record.leavePanicUndecided(loop) }
+    for fact in session.pendingFacts {
+      doubt(fact.name, of: scenario.name(of: fact.node), in: &outcome.record, scenario)
     }
     return outcome
+  }
+
+  /// Takes the pass from each property that names a fact on a line without an end.
+  private func doubt(
+    _ fact: String, of node: String, in record: inout RunRecord, _ scenario: Scenario
+  ) {
+    let all = properties + scenario.formulas.map { $0.makeProperty(ExternalProjection.self) }
+    let names = all.filter { $0.formula?.names(fact) == true }.map(\.name)
+    for (index, property) in record.properties.enumerated()
+    where names.contains(property.name) && VerdictExpectation.implicit.isMet(by: property.result) {
+      record.properties[index].result = MonitorResult(
+        doubt: "the log of \(node) ends inside a value of '\(fact)'; let it write whole lines")
+    }
   }
 }
 

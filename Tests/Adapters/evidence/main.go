@@ -2,13 +2,14 @@
 package main
 
 import (
+	"bytes"
 	"encoding/json"
 
 	"nocturne"
 )
 
 type server struct {
-	isMute bool
+	isMute, hasFailover, refusesWrites bool
 	// errorsLeft counts down from the first repeated request. At 0, the server is mute.
 	errorsLeft int
 	isBroken   bool
@@ -19,7 +20,11 @@ type server struct {
 func (s *server) Step(ctx *nocturne.Context, input nocturne.Input) {
 	switch input := input.(type) {
 	case nocturne.Request:
-		if ctx.Me != 0 {
+		if ctx.Me != 0 && !s.hasFailover {
+			return
+		}
+		if s.refusesWrites && !bytes.Contains(input.Operation, []byte("read")) {
+			ctx.Fail(input.Client, input.Number, nocturne.Unknown)
 			return
 		}
 		if _, isKnown := s.results[input.Number]; !isKnown {
@@ -69,13 +74,18 @@ func main() {
 		FaultModel: "crash",
 		Messages:   []string{"NOTE", "ACK"},
 		Facts:      []nocturne.Fact{{Name: "noted"}},
-		Parameters: []nocturne.Parameter{{Name: "mute", Default: false}, {Name: "errors", Default: 0}},
-		Clients:    &nocturne.Clients{Model: "register"},
+		Parameters: []nocturne.Parameter{
+			{Name: "mute", Default: false}, {Name: "errors", Default: 0},
+			{Name: "failover", Default: false}, {Name: "refusesWrites", Default: false},
+		},
+		Clients: &nocturne.Clients{Model: "register"},
 		New: func(ctx *nocturne.Context) nocturne.Node {
 			return &server{
-				isMute:     ctx.Parameter("mute").(bool),
-				errorsLeft: ctx.Parameter("errors").(int),
-				results:    map[uint64]any{},
+				isMute:        ctx.Parameter("mute").(bool),
+				hasFailover:   ctx.Parameter("failover").(bool),
+				refusesWrites: ctx.Parameter("refusesWrites").(bool),
+				errorsLeft:    ctx.Parameter("errors").(int),
+				results:       map[uint64]any{},
 			}
 		},
 	})

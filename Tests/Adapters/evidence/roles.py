@@ -15,11 +15,18 @@ async def main(node):
         if line := await reader.readline():
             node.emit("got", int(line))
 
+    if mode == "late":
+        await asyncio.sleep(3)
     await asyncio.start_server(handle, "0.0.0.0", 7000)
-    print("now serving" if mode == "reworded" else "ready to serve")
+    lines = ["an entry of the write-ahead log was recovered"] * int(os.environ.get("FLOOD", "0"))
+    if mode == "corrupt":
+        lines[len(lines) // 2] = "data is corrupt"
+    if mode != "file":
+        print(*lines, "now serving" if mode == "reworded" else "ready to serve", sep="\n")
     await asyncio.sleep(0.01)
     try:
-        _, writer = await asyncio.open_connection(*address((node.me + 1) % 3, 7000))
+        port = 7001 if mode == "wrong port" else 7000
+        _, writer = await asyncio.open_connection(*address((node.me + 1) % 3, port))
         writer.write(b"2\n" if mode == "attack" else b"1\n")
     except OSError:
         pass
@@ -29,6 +36,6 @@ async def main(node):
 serve(
     main,
     "roles",
-    facts=[Fact("got", "value"), Fact("ready")],
+    facts=[Fact("got", "value"), Fact("ready"), Fact("corrupt")],
     properties=[Property("Sane", "forall v: G (got(value: v) -> v < 100)")],
 )

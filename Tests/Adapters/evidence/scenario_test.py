@@ -10,7 +10,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from support import run
+from support import build_async, run
 from test_end_to_end import PROGRAM, ProgramTest
 
 HERE = Path(__file__).resolve().parent
@@ -20,10 +20,28 @@ def python(name):
     return "--node", shlex.join([sys.executable, str(HERE / name)])
 
 
-@functools.cache
-def go():
+def new_folder():
     folder = Path(tempfile.mkdtemp())
     atexit.register(shutil.rmtree, folder)
+    return folder
+
+
+@functools.cache
+def binary():
+    program = new_folder() / "server"
+    subprocess.run(["cc", HERE / "server.c", "-o", program], check=True)
+    return f"--binary=server={program}", f"--binary=app={program}"
+
+
+@functools.cache
+def async_swift():
+    program = build_async(new_folder(), "-parse-as-library", sources=[HERE / "Server.swift"])
+    return "--node", program
+
+
+@functools.cache
+def go():
+    folder = new_folder()
     build = ["go", "build", "-buildvcs=false", "-o", folder / "server", "."]
     subprocess.run(build, cwd=HERE, check=True)
     return "--node", folder / "server"

@@ -1,4 +1,4 @@
-"""An error that a child process sends to one of Nocturne's clients counts as an answer."""
+"""An error that a child process sends to one of Nocturne's clients is no success."""
 
 from scenario_test import ScenarioTest, go
 
@@ -16,8 +16,9 @@ class AnswerTests(ScenarioTest):
         file = self.write({**SCENARIO, **fields})
         return self.nocturne(code, "hunt", file, "--runs", 100, "--fail-fast", 1, *node)
 
-    def test_an_error_is_an_answer(self):
-        self.hunt(0, go(), parameters={"errors": 10**6})
+    def test_errors_alone_are_a_stall(self):
+        self.hunt(1, go(), parameters={"errors": 10**6})
 
-    def test_an_error_during_the_faults_is_none(self):
-        self.hunt(1, go(), parameters={"errors": 1})
+    def test_a_run_with_only_errors_has_no_success(self):
+        fields = {"parameters": {"refusesWrites": True}, "clients": {"mix": {"write": 1}}}
+        self.nocturne(2, "run", self.write({**SCENARIO, **fields}), *go())

@@ -1,115 +1,39 @@
 """Disables what a passing scenario tests. No command may then pass, and no report be green."""
 
 import copy
+import platform
 import random
 
-from scenario_test import ScenarioTest, go, python
+from scenario_test import ScenarioTest, async_swift, binary, go, python
 from support import count
+from ways import WAYS, unused_program
 
-CLIENTS = {"count": 2, "load": {"model": "closed", "commands": 3}}
-ALL = ["run", "seed", "replay", "hunt", "saved", "saved in hunt", "capacity", "check"]
-SIMULATIONS = ALL[:-1]
-WHOLE = ["run", "replay", "hunt", "saved", "saved in hunt"]
-
-
-def base(language, draw):
-    scenario = {
-        "n": 4,
-        "clients": copy.deepcopy(CLIENTS),
-        "links": {"default": {"delay": f"{draw.randint(1, 9)} ms"}},
-        "duration": "1 s",
-        "check": {"timers": 0},
-    }
-    if language == "swift":
-        return {**scenario, "system": "replicated-counter", "properties": ["Linearizable"]}
-    scenario["system"] = "server"
-    # A formula that holds in any case must not stand in for the evidence.
-    if draw.random() < 0.5:
-        scenario["formulas"] = {"Idle": "G !crashed(node: 9)"}
-    if draw.random() < 0.5:
-        scenario["properties"] = ["NoPanic", *scenario.get("formulas", [])]
-    return scenario
+HAS_KERNEL = (platform.system(), platform.machine()) == ("Linux", "x86_64")
+PROGRAMS = {
+    "swift": tuple,
+    "go": go,
+    "python": lambda: python("server.py"),
+    "async": async_swift,
+    "binary": binary,
+}
 
 
-def with_roles():
-    server = {"count": 3, "facts": {"ready": "ready to serve"}}
-    attacker = {"byzantine": True, "environment": {"MODE": "attack"}}
-    roles = {"server": server, "attacker": attacker, "app": {"client": True, "after": "ready"}}
-    links = {"default": {"delay": "1 ms"}}
-    return {"system": "roles", "duration": "100 ms", "links": links, "roles": roles}
-
-
-# Each way returns a passing scenario, the same with the damage, the need of a saved failure, and
-# the commands that ask about the damaged part.
-
-
-def mute_server(language, draw):
-    good = base(language, draw)
-    if language == "swift":
-        lost = {"from": "replicas", "to": "clients", "loss": "100 %"}
-        return good, {**good, "links": {**good["links"], "mute": lost}}, [], SIMULATIONS
-    # A bound that a mute server meets too is no excuse.
-    good["expect"] = {draw.choice(["offered", "completed"]): "at most 1000000"}
-    return good, {**good, "parameters": {"mute": True}}, [], ALL
-
-
-def dead_attacker(language, draw):
-    if language == "python":
-        bad = with_roles()
-        bad["roles"]["attacker"]["environment"]["MODE"] = "dead"
-        return with_roles(), bad, ["a Byzantine node"], [*WHOLE, "seed"]
-    good = base(language, draw)
-    good["byzantine"] = [{"nodes": "replica 3", "behaviours": ["silent"]}]
-    if draw.random() < 0.5:  # Another attacker must not stand in for it.
-        good["n"] = 7
-        good["byzantine"].append({"nodes": "replica 6", "behaviours": ["silent"]})
-    good["unsafe"] = True
-    bad = {**good, "crashes": [{"node": "replica 3", "at": "0 ms"}]}
-    return good, bad, ["a Byzantine node"], WHOLE
-
-
-def idle_trigger(language, draw):
-    good = base(language, draw)
-    message = "COMMIT" if language == "swift" else "ACK"
-    trigger = {"message": message, "fault": "pause", "for": "20 ms", "nth": 1}
-    good["triggers"] = [trigger]
-    # Another fault of the same kind must not stand in for it.
-    if draw.random() < 0.5:
-        good["pauses"] = [{"node": "replica 0", "at": "1 ms", "until": "30 ms"}]
-    return good, {**good, "triggers": [{**trigger, "nth": 10**6}]}, ["a delay"], WHOLE
-
-
-def client_never_starts(language, draw):
-    if language == "python" and draw.random() < 0.5:
-        bad = with_roles()
-        bad["roles"]["server"]["environment"] = {"MODE": "reworded"}
-        return with_roles(), bad, [], [*WHOLE, "seed"]
-    good = base(language, draw)
-    good["unsafe"] = True
-    bad = {**good, "crashes": [{"node": "clients", "at": "0 ms"}]}
-    return good, bad, [], [*WHOLE, "seed"]
-
-
-def unused_program(language, draw):
-    return base(language, draw), base("swift", draw), [], [c for c in ALL if c != "saved in hunt"]
-
-
-def links_lose_everything(language, draw):
-    good = base(language, draw)
-    bad = copy.deepcopy(good)
-    bad["links"]["default"]["loss"] = "100 %"
-    return good, bad, [], SIMULATIONS
+def with_late_fault(scenario):
+    """A few runs of a hunt may add no fault after the first success."""
+    end = 95 if scenario["duration"] == "100 ms" else 950
+    pause = {"node": "replica 0", "at": f"{end} ms", "until": f"{end + 1} ms"}
+    return {**scenario, "pauses": [*scenario.get("pauses", []), pause]}
 
 
 class SabotageTests(ScenarioTest):
     def command(self, kind, scenario, needs, healthy):
         """Writes the files for a kind of command, and returns its words."""
         if kind.startswith("saved"):
-            own = "Sane" if scenario["system"] == "roles" else "NoPanic"
-            own = "Linearizable" if scenario["system"] == "replicated-counter" else own
+            own = {"roles": "Sane", "replicated-counter": "Linearizable"}.get(scenario["system"])
+            own = "Intact" if "Intact" in scenario.get("formulas", {}) else own or "NoPanic"
             bug = {"property": own, "needs": needs, "furtherSeeds": 2, "known": False}
             self.write({**scenario, "requireCoverage": False, "bug": bug}, "bugs/b.yaml")
-            hunt = ["hunt", self.write(healthy), "--runs", "2", "--bugs", "bugs"]
+            hunt = ["hunt", self.write(with_late_fault(healthy)), "--runs", "2", "--bugs", "bugs"]
             return ["run", "bugs"] if kind == "saved" else hunt
         if kind == "seed":
             return ["run", self.write({**scenario, "seeds": "1..9"}), "--seed", "4"]
@@ -121,20 +45,18 @@ class SabotageTests(ScenarioTest):
             return ["capacity", file, "--latency", "reply.mean=2s", "--seeds", "1..1"]
         if kind == "check":
             return ["check", self.write({**scenario, "n": 2})]
-        hunt = ["--runs", "8", "--budget", "1", "--fail-fast", "1"]
-        return [kind, self.write(scenario), *(hunt if kind == "hunt" else [])]
+        if kind == "hunt":
+            file = self.write(with_late_fault(scenario))
+            return [kind, file, "--runs", count(8, quick=3), "--budget", "1", "--fail-fast", "1"]
+        return [kind, self.write(scenario)]
 
-    def sabotage(self, way, seed):
+    def sabotage(self, way, language, seed):
         draw = random.Random(f"{way.__name__} {seed}")
-        languages = ["python", "go"] + ([] if way is unused_program else ["swift"])
-        language = languages[seed % len(languages)]
-        good, bad, needs, commands = way(language, draw)
-        kind = draw.choice(commands)
-        node = {"swift": (), "go": go(), "python": python("server.py")}[language]
-        if good["system"] == "roles":
-            node = python("roles.py")
+        damage = way(language, draw)
+        good, bad, kind = damage.good, damage.bad, draw.choice(damage.commands)
+        node = python("roles.py") if good["system"] == "roles" else PROGRAMS[language]()
         for scenario, folder in ((good, f"good-{seed}"), (bad, f"bad-{seed}")):
-            words = [*self.command(kind, scenario, needs, good), *node]
+            words = [*self.command(kind, scenario, damage.needs, good), *node]
             result = self.attempt(*words, *([] if kind == "replay" else ["--out", folder]))
             text = f"{language}, {kind}: {scenario}\n{result.stdout}{result.stderr}"
             failures = [1, 2] + ([65] if way is unused_program else [])
@@ -150,24 +72,12 @@ class SabotageTests(ScenarioTest):
                 self.assertIn("<failure", report.stdout, text)
 
     def each_seed(self, way):
-        for seed in range(count(30, quick=6)):
-            with self.subTest(seed=seed):
-                self.sabotage(way, seed)
+        for seed in range(count(8, quick=1) * len(way.languages)):
+            language = way.languages[seed % len(way.languages)]
+            if HAS_KERNEL or language not in ("async", "binary"):
+                with self.subTest(seed=seed, language=language):
+                    self.sabotage(way, language, seed)
 
-    def test_a_mute_server(self):
-        self.each_seed(mute_server)
 
-    def test_a_dead_attacker(self):
-        self.each_seed(dead_attacker)
-
-    def test_an_idle_trigger(self):
-        self.each_seed(idle_trigger)
-
-    def test_a_client_that_never_starts(self):
-        self.each_seed(client_never_starts)
-
-    def test_an_unused_program(self):
-        self.each_seed(unused_program)
-
-    def test_links_that_lose_everything(self):
-        self.each_seed(links_lose_everything)
+for each in WAYS:
+    setattr(SabotageTests, f"test_{each.__name__}", lambda self, way=each: self.each_seed(way))

@@ -54,6 +54,17 @@ def compiled_adapter():
     return folder
 
 
+def build_async(folder, *options, sources):
+    """Builds a program in async Swift with its adapter, and returns its path."""
+    common = ["swiftc", "-swift-version", "6", "-wmo", *options]
+    library = ["-module-name", "NocturneAsync", "-emit-module", "-emit-library", "-static"]
+    adapter = sorted((ROOT / "Sources/Adapters/swift-async/NocturneAsync").glob("*.swift"))
+    subprocess.run([*common, *library, *adapter], cwd=folder, check=True)
+    linking = ["-I.", "-L.", "-lNocturneAsync", "-o", "probe"]
+    subprocess.run([*common, *sources, *linking], cwd=folder, check=True)
+    return Path(folder) / "probe"
+
+
 def run(command, input="", cwd=None, **variables):
     """Runs a program that can import the adapter. A variable with the value None is removed."""
     environment = {

@@ -51,9 +51,6 @@ def differences(old, new, path=""):
 
 
 class Release:
-    # Whether its results have an earlier format. A report then says what they lack.
-    lacks_fields = True
-
     def setUp(self):
         super().setUp()
         shutil.unpack_archive(SAMPLES / f"{self.version}.tar.gz", self.folder)
@@ -92,7 +89,7 @@ class Release:
                 continue
             self.assertEqual(differences(old, new), ["/command", "/version"], folder)
             notes = [each for each in new.get("notes", []) if self.version in each]
-            self.assertEqual(len(notes), int(self.lacks_fields), folder)
+            self.assertEqual(len(notes), 1, folder)
 
     def test_results_are_listed_shown_compared_and_replayed(self):
         self.assertRegex(self.nocturne(0, "results", "list", "--out", "results-run"), "1-4 yes")
@@ -277,7 +274,6 @@ class SecondRelease(Release, ProgramTest):
 
 class ThirdRelease(Release, ProgramTest):
     version = "0.3.0"
-    lacks_fields = False
 
     def test_the_ledger_of_an_application_opens(self):
         self.assertIn("state: bfa40c25095f7cfd", self.nocturne(0, "audit", "application-ledger"))

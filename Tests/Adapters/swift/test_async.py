@@ -5,17 +5,15 @@ import platform
 import re
 import shlex
 import shutil
-import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 
-from support import ROOT, count, run
+from support import ROOT, build_async, count, run
 from test_end_to_end import PROGRAM, ProgramTest
 
 HERE = Path(__file__).resolve().parent
 FOLDER = ROOT / "Sources/Adapters/swift-async"
-ADAPTER = sorted(FOLDER.glob("NocturneAsync/*.swift"))
 needs_swift = unittest.skipUnless(
     shutil.which("swiftc") and (platform.system(), platform.machine()) == ("Linux", "x86_64"),
     "Swift on x86-64",
@@ -23,13 +21,7 @@ needs_swift = unittest.skipUnless(
 
 
 def build(folder, *options, sources=None):
-    common = ["swiftc", "-swift-version", "6", "-wmo", *options]
-    library = ["-module-name", "NocturneAsync", "-emit-module", "-emit-library", "-static"]
-    subprocess.run([*common, *library, *ADAPTER], cwd=folder, check=True)
-    sources = sources or sorted(HERE.glob("*.swift"))
-    linking = ["-I.", "-L.", "-lNocturneAsync", "-o", "probe"]
-    subprocess.run([*common, *sources, *linking], cwd=folder, check=True)
-    return Path(folder) / "probe"
+    return build_async(folder, *options, sources=sources or sorted(HERE.glob("*.swift")))
 
 
 @needs_swift

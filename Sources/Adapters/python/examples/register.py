@@ -85,6 +85,7 @@ if __name__ == "__main__":
         about="A register with compare-and-set on a primary and its backups",
         fault_model="crash",
         implements=["oneVoteEach"],
+        assumes={"replicas": {"progress": {"dead": 0}}},  # It is only safe if the primary dies.
         stores=["disk"],
         clients="register",
         parameters=[

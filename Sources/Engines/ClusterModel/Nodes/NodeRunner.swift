@@ -26,7 +26,7 @@ struct NodeRunner<N: Node> {
     fileprivate mutating func extractMetrics() {
       for case .measure(let metric) in effects {
         switch metric {
-        case .milestone(.reached, _), .errorAnswer: hasAnswer = true
+        case .milestone(.reached, _): hasAnswer = true
         default: break
         }
       }

@@ -92,6 +92,7 @@ protocol AnyMonitorStates: AnyObject {
   var summaries: [MonitorSummary] { get }
   var exercised: [Bool] { get }
   var hasDiscarded: Bool { get }
+  var doubts: [String?] { get }
   var hasLastingPulse: Bool { get }
   var canonicalBytes: Int { get }
   var batchCount: Int { get }

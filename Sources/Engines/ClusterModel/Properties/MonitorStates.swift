@@ -50,6 +50,8 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
   private(set) var exercised: [Bool]
   /// Whether some property depended on facts that its monitor had discarded.
   private(set) var hasDiscarded = false
+  /// For each property, the first `PropertyStatus.doubt` of any state.
+  private(set) var doubts: [String?]
   private(set) var hasLastingPulse = false
   private var batches = Interner<FactBatch>()
   private(set) var states = Interner<State>()
@@ -65,6 +67,7 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
     self.keepsLetters = keepsLetters
     self.properties = properties
     exercised = properties.map { _ in false }
+    doubts = properties.map { _ in nil }
     positions =
       properties.indices.filter { properties[$0].formula != nil }
       + properties.indices.filter { properties[$0].formula == nil }
@@ -164,6 +167,7 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
       if status.isViolated { summary.violations |= 1 << UInt64(position) }
       if status.isPending { summary.isPending = true }
       if status.dependsOnCollectedFacts { hasDiscarded = true }
+      doubts[position] = doubts[position] ?? status.doubt
       if status.isExercised { exercised[position] = true }
     }
     var writer = CanonicalWriter(capacity: 256)

@@ -85,7 +85,7 @@ package struct SearchRecord: Canonical {
   package internal(set) var hasForgeries = false
   /// The scenario's Byzantine behaviours that have changed something.
   package internal(set) var injected: BehaviourSet = []
-  /// Whether a request of a measured client has got an answer or an error.
+  /// Whether a request of a measured client has succeeded.
   package internal(set) var hasAnswer = false
   /// Whether a property depended on facts that its monitor had discarded.
   package internal(set) var hasDiscardedFacts = false

@@ -261,6 +261,7 @@ extension Simulator {
     if plan.livenessPhase?.nodes.contains(NodeID(host)) != true || isCrash && !canRestart(host) {
       if isCrash { held.deadNodes.insert(NodeID(host)) }
       stoppedNodes.insert(NodeID(host))
+      requestWaits?.abandonRequests(of: host)
       nodes.nodeWillStop(host, self)
     }
   }

@@ -49,7 +49,9 @@ extension Metric {
   /// Whether reports include the metric if a Byzantine node measures it.
   fileprivate var countsAtByzantineNodes: Bool {
     switch self {
-    case .count, .gauge, .latency, .operation, .milestone, .kind, .errorAnswer, .programEnded: false
+    case .count, .gauge, .latency, .operation, .milestone, .kind, .errorAnswer, .programEnded,
+      .connectionAccepted:
+      false
     case .refused, .saturated, .mode, .phase, .phaseBeforeStep, .decided, .taskPaused: true
     }
   }
@@ -64,7 +66,8 @@ extension PerformanceMeter {
   mutating func recordMetric(_ metric: Metric, host: Int, isCorrect: Bool, due: UInt64, now: UInt64)
   {
     switch metric {
-    case .milestone, .taskPaused, .programEnded: break  // The simulator records these itself.
+    // The simulator records these itself.
+    case .milestone, .taskPaused, .programEnded, .connectionAccepted: break
     case _ where !isCorrect && !metric.countsAtByzantineNodes: break
     case .count(let name, let step):
       nodes[host].counters[name, default: 0] += UInt64(step)

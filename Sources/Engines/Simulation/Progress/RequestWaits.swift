@@ -7,10 +7,10 @@ import NocturneTemporalLogic
 package struct RequestWaits {
   package static let property = "RequestsAnswered"
   package static let summary: String =
-    "Once the faults have ended, each request gets an answer or an error, unless a node is dead "
-    + "or Byzantine"
+    "Once the faults have ended, each request of a correct client succeeds, if the dead and "
+    + "Byzantine nodes are within the fault model"
 
-  /// The start of a wait: the first sending of a request, or its latest error.
+  /// A request, from its first sending.
   private struct Wait {
     let request: UInt64
     let host: Int
@@ -22,25 +22,41 @@ package struct RequestWaits {
   let index: Int
   /// The nodes whose program has ended since their latest start.
   var endedPrograms = NodeSet()
-  private var starts = LookupTable<UInt64, UInt64>()
+  /// The number of errors that each open request has got.
+  private var errors = LookupTable<UInt64, UInt64>()
   /// In the order of their starts. Only the first is sure to be still open.
   private var queue: ArraySlice<Wait> = []
   private var hasRequest = false
 
   init(at index: Int) { self.index = index }
 
+  /// Takes a metric of a correct node.
   mutating func record(_ metric: Metric, at host: Int, now: UInt64, step: UInt64) {
     switch metric {
-    case .errorAnswer(let request) where starts[request] == nil: return
-    case .milestone(.admitted(let request), _), .errorAnswer(let request):
+    case .milestone(.admitted(let request), _) where !endedPrograms.contains(NodeID(host)):
       hasRequest = true
-      starts.insert(request, now)
+      errors.insert(request, 0)
       queue.append(Wait(request: request, host: host, since: now, step: step))
-    case .milestone(.reached(let request, _, completes: true), _): _ = starts.remove(request)
-    case .programEnded: endedPrograms.insert(NodeID(host))
-    default: return
+    case .errorAnswer(let request):
+      if let count = errors[request] { errors.insert(request, count + 1) }
+    case .milestone(.reached(let request, _, completes: true), _):
+      _ = errors.remove(request)
+      dropEndedWaits()
+    case .programEnded:
+      endedPrograms.insert(NodeID(host))
+      abandonRequests(of: host)
+    default: break
     }
-    while let first = queue.first, starts[first.request] != first.since { queue.removeFirst() }
+  }
+
+  /// A client that has stopped for good waits for nothing.
+  mutating func abandonRequests(of host: Int) {
+    for wait in queue where wait.host == host { _ = errors.remove(wait.request) }
+    dropEndedWaits()
+  }
+
+  private mutating func dropEndedWaits() {
+    while let first = queue.first, errors[first.request] == nil { queue.removeFirst() }
   }
 
   /// The start of the oldest open wait, in microseconds; nil if none is open or none must end.
@@ -52,18 +68,20 @@ package struct RequestWaits {
     guard hasRequest, isDue(in: simulator) else { return MonitorResult(.vacuous) }
     guard let wait = queue.first else { return MonitorResult(.presumablyHolds) }
     let client = simulator.name(ofHost: wait.host)
+    let state = errors[wait.request] == 0 ? "waits for an answer" : "gets only errors for a request"
     var result = MonitorResult(
       .presumablyViolated,
-      obligation: "\(client) waits for an answer since step \(wait.step) at \(Ticks(wait.since))")
+      obligation: "\(client) \(state) since step \(wait.step) at \(Ticks(wait.since))")
     result.pendingSince = wait.since
     return result
   }
 
-  /// A system need not serve its clients while a node is missing. A liveness phase leaves the nodes
-  /// outside its core as they are.
+  /// A server that has exited counts as dead. So does one that a liveness phase leaves as it is.
   private func isDue(in simulator: Simulator) -> Bool {
-    simulator.stoppedNodes.isEmpty && endedPrograms.isEmpty
-      && simulator.hosts.allSatisfy(\.isCorrect)
-      && simulator.plan.livenessPhase.map { $0.nodes.count == simulator.members.count } != false
+    let plan = simulator.plan
+    let all = NodeSet(simulator.members.indices)
+    let dead = simulator.stoppedNodes.union(endedPrograms.subtracting(plan.measurement.clients))
+      .union(plan.livenessPhase.map { all.subtracting($0.nodes) } ?? [])
+    return plan.owesProgress(dead.subtracting(plan.faults.byzantine), plan.faults.byzantine)
   }
 }

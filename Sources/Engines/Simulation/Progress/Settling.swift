@@ -38,8 +38,10 @@ struct Settling {
       settle: plan.settling.factor,
       duration: max(plan.duration == .never ? .zero : plan.duration, Ticks(now)),
       endOfFaults: plan.settling.endOfFaults)
-    for (index, verdict) in record.properties.map(\.result.verdict).enumerated()
-    where verdict != .violated && verdict != .inconclusive {
+    for (index, result) in record.properties.map(\.result).enumerated() {
+      // A doubt about a wait ends if its goal comes.
+      let verdict = result.pendingSince == nil ? result.verdict : .presumablyViolated
+      if verdict == .violated || verdict == .inconclusive { continue }
       let kind = simulator.nodes.progressKind(of: index)
       if kind == .steadyState { steady.append(index) }
       if kind != .none || verdict == .presumablyViolated { demandsProgress = true }
@@ -115,7 +117,8 @@ struct Settling {
     for (index, last) in simulator.verdicts(at: time, ending).enumerated()
     where Symptom(of: last.name, last.result).map(earlier.contains) != true {
       let isUndecided = undecided.contains(index)
-      guard isUndecided || last.result.verdict == .violated else { continue }
+      let hasLostFact = last.result.doubt != nil && last.result.pendingSince == nil
+      guard isUndecided || last.result.verdict == .violated || hasLostFact else { continue }
       var result = last.result
       if ending == .duration, steady.contains(index), result.verdict != .violated {
         result = simulator.nodes.steadyResult(of: index, at: simulator.position)
@@ -133,7 +136,7 @@ struct Settling {
   }
 
   private func explanation(of result: MonitorResult, isSteady: Bool) -> String? {
-    if result.verdict == .inconclusive, let limit = ending.limit {
+    if result.verdict == .inconclusive, result.doubt == nil, let limit = ending.limit {
       return simulator.describeStandstill()
         ?? "'limits.\(limit)' ended the run at \(durationText(Ticks(simulator.now))), before its "
         + "bound of \(bound.endText); raise 'limits', or lower 'settle'"

@@ -43,9 +43,9 @@ extension FaultAllowance {
   package func excess(byzantine: NodeSet, dead: NodeSet) -> [ExcessFault] {
     [
       ExcessFault(
-        "more Byzantine \(group.plural)", .faultyNodes, if: !self.byzantine.admits(byzantine)),
+        "more Byzantine \(plural)", .faultyNodes, if: !self.byzantine.admits(byzantine)),
       ExcessFault(
-        "more dead \(group.plural)", .faultyNodes, if: !admits(dead: dead, beside: byzantine)),
+        "more dead \(plural)", .faultyNodes, if: !admits(dead: dead, beside: byzantine)),
     ].compactMap(\.self)
   }
 }
@@ -100,9 +100,9 @@ extension Scenario {
   }
 
   private func excessRestarts(of nodes: NodeSet) -> [ExcessFault?] {
-    allowances.filter { !$0.recovers && !$0.group.nodes.intersection(nodes).isEmpty }.map {
-      let correct = $0.group.nodes.intersection(nodes).subtracting(faultPlan.byzantine)
-      return ExcessFault("restarts of \($0.group.plural)", .noRecovery, if: !correct.isEmpty)
+    allowances.filter { !$0.recovers && !$0.nodes.intersection(nodes).isEmpty }.map {
+      let correct = $0.nodes.intersection(nodes).subtracting(faultPlan.byzantine)
+      return ExcessFault("restarts of \($0.plural)", .noRecovery, if: !correct.isEmpty)
     }
   }
 

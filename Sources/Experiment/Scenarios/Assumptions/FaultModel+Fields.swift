@@ -4,14 +4,19 @@ import NocturneDiagnostics
 extension FaultModel {
   /// Accepts `assumes:`. An omitted field keeps the value that the system declares.
   static let type = FieldType<Self>(
-    shape: mapping(over: .byzantine).shape,
-    read: { mapping(over: $1.system.completeFaultModel).read($0, $1) },
-    write: { mapping(over: $1.system.completeFaultModel).write($0, $1) },
-    setPart: { mapping(over: $3.system.completeFaultModel).setPart(&$0, $1, $2, $3) })
+    shape: mapping(over: .byzantine, servers: []).shape,
+    read: { mapping(in: $1).read($0, $1) },
+    write: { mapping(in: $1).write($0, $1) },
+    setPart: { mapping(in: $3).setPart(&$0, $1, $2, $3) })
 
   fileprivate static let declared = "the system's"
 
-  private static func mapping(over base: Self) -> FieldType<Self> {
+  private static func mapping(in context: ParseContext) -> FieldType<Self> {
+    let servers = context.names.roles.filter { !$0.value.isClient && !$0.value.isByzantine }
+    return mapping(over: context.system.completeFaultModel, servers: servers.map(\.name))
+  }
+
+  private static func mapping(over base: Self, servers: [String]) -> FieldType<Self> {
     .mapping("a fault model", base) {
       Field("links", \.links, .enumKeyword("kind of link"), .described(declared))
         .about("On `reliable` links a partition holds messages back, and loses none.")
@@ -27,8 +32,10 @@ extension FaultModel {
         .about("The faults of the nodes that `n` counts.")
       Field("clients", \.clients, Role.mapping(over: base.clients), .described(declared))
         .about("The faults of the clients.")
-      Field("others", \.others, roles(over: base.others), .described(declared))
-        .about("The faults of each further role, such as `workers`.")
+      Field("others", \.others, roles(over: base, servers: servers), .described(declared))
+        .about(
+          "The faults of each further role, such as `workers`. A server role of `roles` that is",
+          "named here has these bounds in place of those of `replicas`.")
       Field(
         "storage", \.storage, .list(of: .enumKeyword("storage fault"), allowsSingle: true),
         .described(declared)
@@ -64,14 +71,26 @@ extension FaultModel {
     .duration, or: ("any", .never), make: { Ticks(UInt64($0)) },
     write: { $0 == .never ? "any" : durationText($0) })
 
-  private static func roles(over base: [Named<Role>]) -> FieldType<[Named<Role>]> {
-    let fields: [Field<[Named<Role>]>] = base.enumerated().map { index, role in
-      Field(role.name, \.[index].value, Role.mapping(over: role.value), .described(declared))
-    }
+  private static func roles(over model: Self, servers: [String]) -> FieldType<[Named<Role>]> {
+    let base = model.others
+    let fields: [Field<[Named<Role>]>] =
+      base.enumerated().map { index, role in
+        Field(role.name, \.[index].value, Role.mapping(over: role.value), .described(declared))
+      }
+      + servers.map {
+        Field($0, \.[role: $0], Role.mapping(over: model.replicas), ifNil: "among the replicas")
+      }
     var type = Mapping(name: "'others'", blank: base, fields: fields, keys: ("role", .unknownNode))
       .fieldType()
     type.shape = .map(key: "the system's roles", value: Role.mapping(over: Role()).shape)
     return type
+  }
+}
+
+extension [Named<FaultModel.Role>] {
+  fileprivate subscript(role name: String) -> FaultModel.Role? {
+    get { first { $0.name == name }?.value }
+    set { self = filter { $0.name != name } + (newValue.map { [Named(name, $0)] } ?? []) }
   }
 }
 
@@ -84,12 +103,23 @@ extension FaultModel.Role {
         .about(
           "How many nodes may crash and never return. Byzantine and dead nodes together are",
           "at most as many as the larger bound.")
+      Field("progress", \.progress, progress(over: base.progress), .described(FaultModel.declared))
+        .about("Narrower bounds, beyond which the system is safe, but need not make progress.")
       Field("recovers", \.recovers, .boolean, ifNil: FaultModel.declared)
         .about("Whether nodes may crash and restart.")
       Field("down", \.down, bound, .described(FaultModel.declared))
         .about("How many nodes may be down or recovering at once. A further crash does not happen.")
       Field("recoveredBy", \.recoveredBy, .name, ifNil: FaultModel.declared)
         .about("The fact by which a restarted node says that it has recovered.")
+    }
+  }
+
+  private static func progress(over base: FaultModel.Progress) -> FieldType<FaultModel.Progress> {
+    .mapping("the bounds for progress", base) {
+      Field("dead", \.dead, bound, .described(FaultModel.declared))
+        .about("With how many dead or Byzantine nodes requests must still succeed.")
+      Field("byzantine", \.byzantine, bound, .described(FaultModel.declared))
+        .about("How many of those may be Byzantine.")
     }
   }
 

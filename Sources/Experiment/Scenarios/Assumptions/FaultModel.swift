@@ -49,12 +49,28 @@ public struct FaultModel: Hashable, Sendable {
     public init(integerLiteral count: Int) { self = .count(count) }
   }
 
+  /// The faulty nodes of a role beside which the system still makes progress. With more, it claims
+  /// only to be safe.
+  public struct Progress: Hashable, Sendable {
+    /// The nodes that are dead or Byzantine, because a Byzantine node can act as if it were dead.
+    public var dead: Bound
+    /// The Byzantine ones among them.
+    public var byzantine: Bound
+
+    public init(dead: Bound = .all, byzantine: Bound = .all) {
+      self.dead = dead
+      self.byzantine = byzantine
+    }
+  }
+
   /// The faults of the nodes of one role. Byzantine and dead nodes together are at most as many as
   /// the larger bound.
   public struct Role: Hashable, Sendable {
     public var byzantine: Bound
     /// The nodes that may crash and never return.
     public var dead: Bound
+    /// By default, progress is owed beside all the faulty nodes that the other bounds allow.
+    public var progress = Progress()
     /// Whether nodes may crash and restart. By default, only with a store.
     public var recovers: Bool?
     /// The correct nodes that may be down or recovering at once. A further crash does not happen.
@@ -81,6 +97,7 @@ public struct FaultModel: Hashable, Sendable {
   public var replicas: Role
   public var clients = Role(recovers: false)
   /// The further roles by their plural names. One that is not listed has the default ``Role``.
+  /// A scenario can add its roles of servers, which ``replicas`` then does not count.
   public var others: [Named<Role>] = []
   public var storage = StorageFault.allCases
   private var hasCommittee = false

@@ -1,11 +1,12 @@
 import NocturneDiagnostics
+import NocturneTemporalLogic
 
 /// What the roles of a scenario say about their system, for servers that declare nothing.
 ///
 /// It is read before that system exists, so it skips mistakes. Loading the scenario reports them.
 package struct RoleOutline: Sendable {
   /// Each fact with one of its patterns.
-  package private(set) var patterns: [Named<String>] = []
+  package private(set) var patterns: [Named<LinePattern>] = []
   /// Whether some case has, or assumes, a Byzantine node.
   package private(set) var isByzantine: Bool = false
 
@@ -25,12 +26,19 @@ package struct RoleOutline: Sendable {
     for role in field("roles", of: tree)?.entries ?? [] {
       if field("byzantine", of: role.value)?.boolean == true { isByzantine = true }
       for fact in field("facts", of: role.value)?.entries ?? [] {
-        let pattern: Named<String> = Named(fact.key, scope.resolveReference(fact.value)?.text ?? "")
+        let text: YAMLNode? = field("pattern", of: fact.value) ?? scope.resolveReference(fact.value)
+        let word: String? = field("lifetime", of: fact.value)?.text
+        let pattern: Named<LinePattern> = Named(
+          fact.key,
+          LinePattern(text: text?.text ?? "", lifetime: word.flatMap(Proposition.Lifetime.init)))
         if !patterns.contains(pattern) { patterns.append(pattern) }
       }
     }
-    let assumed: YAMLNode? = field("byzantine", of: field("replicas", of: tree["assumes"]))
-    if assumed?.text ?? "0" != "0" { isByzantine = true }
+    let others: [YAMLEntry] = field("others", of: tree["assumes"])?.entries ?? []
+    for bounds in [field("replicas", of: tree["assumes"])] + others.map(\.value)
+    where field("byzantine", of: bounds)?.text ?? "0" != "0" {
+      isByzantine = true
+    }
     if case .sequence(let entries) = field("byzantine", of: tree)?.content, !entries.isEmpty {
       isByzantine = true
     }

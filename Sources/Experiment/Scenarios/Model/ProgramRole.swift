@@ -1,5 +1,30 @@
 import NocturneDeterminism
 import NocturneDiagnostics
+import NocturneTemporalLogic
+
+/// An entry of a role's `facts:`.
+package struct LinePattern: Hashable, Sendable {
+  package var text = ""
+  /// Nil if the scenario does not say how long the fact stays true.
+  package var lifetime: Proposition.Lifetime?
+
+  fileprivate static let type = FieldType.mapping("a pattern", Self()) {
+    Field("pattern", \.text, ProgramRole.text, .required).about("The text to look for in a line.")
+    Field("lifetime", \.lifetime, lifetime, ifNil: "that of the fact")
+      .about(
+        "`pulsed` lasts for its line, `revocable` until its node crashes, and `latched` for good.")
+  }.orShort(ProgramRole.text, { Self(text: $0) }) { $0.lifetime == nil ? $0.text : nil }
+
+  private static var lifetime: FieldType<Proposition.Lifetime> {
+    let words = [Proposition.Lifetime.latched, .pulsed, .revocable].map(\.rawValue)
+    return FieldType(shape: .words(words)) {
+      FieldType<String>.readKeyword($0, $1, words: words, noun: "lifetime")
+        .flatMap(Proposition.Lifetime.init)
+    } write: { value, _ in
+      .scalar(value.rawValue)
+    }
+  }
+}
 
 /// An entry of `roles:`: some nodes that run one program. It never names the executable, so that a
 /// scenario from a stranger is safe to run.
@@ -12,7 +37,7 @@ package struct ProgramRole: Hashable, Sendable {
   package var environment: [Named<String>] = []
   package var files: [Named<String>] = []
   /// For each fact, the pattern of the log lines that emit it.
-  package var facts: [Named<String>] = []
+  package var facts: [Named<LinePattern>] = []
   /// The fact for which the program's start waits.
   package var awaitedFact: String?
   package var restartDelay: Ticks?
@@ -21,7 +46,7 @@ package struct ProgramRole: Hashable, Sendable {
   /// The operator's request that every system of programs has.
   package static let stopRequest = "sigterm"
 
-  private static let text = FieldType<String>.textWithMaxLength(1 << 20)
+  fileprivate static let text = FieldType<String>.textWithMaxLength(1 << 20)
 
   static let all = FieldType<[Named<Self>]>.dictionary(from: "names of roles", to: type)
 
@@ -40,7 +65,7 @@ package struct ProgramRole: Hashable, Sendable {
       .about("The texts of the files that each node has at first.")
     Field(
       "facts", \.facts,
-      .dictionary(from: "facts", to: text) {
+      .dictionary(from: "facts", to: LinePattern.type) {
         $1.validateKey($0, "fact", among: $1.system.emittedFacts, .unknownWord)
       }
     )
@@ -70,13 +95,31 @@ extension [Named<ProgramRole>] {
   package func nodeCount(ofClients: Bool) -> Int {
     filter { $0.value.isClient == ofClients }.reduce(0) { $0 + $1.value.count }
   }
+
+  /// The correct servers among which a Byzantine role takes its place: those before it, or else
+  /// the first ones. It is nil for any other role.
+  package func model(of role: Element) -> Element? {
+    guard role.value.isByzantine else { return nil }
+    func isCorrectServer(_ other: Element) -> Bool {
+      !other.value.isClient && !other.value.isByzantine
+    }
+    return prefix { $0.name != role.name }.last(where: isCorrectServer)
+      ?? first(where: isCorrectServer)
+  }
 }
 
 extension Scenario {
   /// The replicas of the roles with `byzantine: true`.
-  package var alteredNodes: NodeSet {
-    let servers = roles.map(\.value).filter { !$0.isClient }
-    let flags = servers.flatMap { repeatElement($0.isByzantine, count: $0.count) }
+  package var alteredNodes: NodeSet { servers(where: \.value.isByzantine) }
+
+  /// The replicas of a role, with those of the Byzantine roles that take their place among them.
+  func servers(ofRole name: String) -> NodeSet {
+    servers { (roles.model(of: $0) ?? $0).name == name }
+  }
+
+  private func servers(where isWanted: (Named<ProgramRole>) -> Bool) -> NodeSet {
+    let servers = roles.filter { !$0.value.isClient }
+    let flags = servers.flatMap { repeatElement(isWanted($0), count: $0.value.count) }
     return NodeSet(flags.prefix(cluster.replicas).indices.filter { flags[$0] }.map(NodeID.init))
   }
 

@@ -12,8 +12,10 @@ extension Scenario {
     let named = (namedProperties + expectations.map(\.subject)).withoutDuplicates
     demands.properties = named.filter { properties.contains($0) && !mayStayOpen($0) }
     demands.requiresFaults = requiresCoverage
+    if requiresCoverage { demands.sightings += [.stage] + (awaitsAnswers ? [.success] : []) }
     // A figure that was checked is evidence too.
-    let hasFigures = expectations.contains { $0.verdicts == nil } || !paper.isEmpty
+    let hasFigures =
+      expectations.contains { $0.verdicts == nil && $0.absences == nil } || !paper.isEmpty
     demands.requiresAnyProperty = requiresCoverage && !expectations.allowIdleness && !hasFigures
     return demands
   }
@@ -34,9 +36,10 @@ extension Scenario {
       return parts.count == 3 && parts[0] == "faults" && mayBeZero(expectation.subject)
         ? String(parts[1]) : nil
     }
+    demands.waivedSightings = waivedSightings
     guard requiresCoverage else { return demands }
     demands.impossible = lackOfCorrectServers()
-    demands.requiresRoles = true
+    demands.requireRoles()
     demands.requiresAnswer = awaitsAnswers
     let verdicts = expectations.compactMap(\.verdicts)
     if !expectations.contains(where: { $0.subject == "completed" }),
@@ -64,7 +67,7 @@ extension Scenario {
   /// The demands on the seeds of a saved failure. Its other properties and faults may stay idle.
   package func demands(ofTestFor bug: SavedBug) -> CaseDemands {
     var demands = demandsOnAnySeed
-    demands.requiresRoles = true
+    demands.requireRoles()
     demands.requiresAnswer = awaitsAnswers
     // Such a node acts by having its facts ignored.
     let isPassive = byzantine.contains { $0.behaviours.isEmpty }
@@ -109,6 +112,19 @@ extension Scenario {
   /// Whether `expect:` allows that no run decides a property.
   package func mayStayOpen(_ property: String) -> Bool {
     allows(.vacuous, for: property) || allows(.inconclusive, for: property)
+  }
+
+  /// The kinds of request and the roles of which `expect:` asks for less.
+  private var waivedSightings: [(kind: Sighting.Kind, name: String)] {
+    let kinds = zip(names.declared.requestKinds, names.requestParts).filter {
+      mayBeZero($1 + ".throughput")
+    }
+    let idleClients = mayBeZero("completed") ? roles.map(\.name) : []
+    return kinds.map { (.success, $0.0) } + idleClients.map { (.connection, $0) }
+      + expectations.flatMap { expectation in
+        let role = String(expectation.subject.drop { $0 != "." }.dropFirst())
+        return (expectation.absences ?? []).map { ($0.kind, role) }
+      }
   }
 
   /// Whether `expect:` says that a figure is 0, or may be. A plain upper bound does not say that.

@@ -9,6 +9,15 @@ package struct ScenarioExpectation: Hashable, Sendable {
     case verdict([Verdict], steps: MetricBound?)
     /// The metric satisfies the bound.
     case figure(MetricUnit, MetricBound)
+    /// The role `roles.NAME` need not show these things.
+    case absence([Absence])
+  }
+
+  /// Something that a role may leave undone.
+  package enum Absence: String, CaseIterable, Sendable {
+    case quiet, unconnected
+
+    var kind: Sighting.Kind { self == .quiet ? .log : .connection }
   }
 
   /// The name of the property or metric.
@@ -19,6 +28,9 @@ package struct ScenarioExpectation: Hashable, Sendable {
   package var verdicts: [Verdict]? {
     if case .verdict(let verdicts, _) = content { verdicts } else { nil }
   }
+
+  /// Nil unless it is about a role.
+  var absences: [Absence]? { if case .absence(let all) = content { all } else { nil } }
 
   package init(subject: String, content: VerdictOrBound) {
     self.subject = subject

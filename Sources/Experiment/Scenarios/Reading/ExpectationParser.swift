@@ -5,33 +5,42 @@ import NocturneTemporalLogic
 /// The parsers for `expect:` sections.
 enum ExpectationParser {
   /// Parses the top-level `expect:`.
-  static let forSimulation = makeExpectationsFieldType { $0.allFigures }
+  static let forSimulation = makeExpectationsFieldType(hasRoles: true) { $0.allFigures }
   /// Parses `check.expect`.
-  static let forModelChecking = makeExpectationsFieldType { _ in SystemSchema.checkFigures }
+  static let forModelChecking = makeExpectationsFieldType(hasRoles: false) { _ in
+    SystemSchema.checkFigures
+  }
 
   private static func makeExpectationsFieldType(
-    _ figures: @escaping @Sendable (SystemSchema) -> [SystemSchema.MetricDefinition]
+    hasRoles: Bool, _ figures: @escaping @Sendable (SystemSchema) -> [SystemSchema.MetricDefinition]
   ) -> FieldType<Verbatim<[ScenarioExpectation]>> {
     let keys = "properties and figures"
     let words = verdictWords.shape
-    let value = ValueSyntax.either([words, .list(words), verdictObject.shape, boundShape])
+    let value = ValueSyntax.either(
+      [words, .list(words), verdictObject.shape, boundShape] + (hasRoles ? [absences.shape] : []))
     return .verbatim(.map(key: keys, value: value), depth: 1) { node, context in
       // Lazy, because most entries are properties and a system has hundreds of metrics.
       lazy var known = figures(context.system)
+      let roles = hasRoles ? context.names.roles.map { "roles." + $0.name } : []
       let hint = "write 'Agreement: holds' or 'completed: at least 10'"
       return context.entries(of: node, from: keys, hint: hint)?.compactMap {
-        parseExpectation($0, known, context)
+        parseExpectation($0, known, roles: roles, context)
       }
     }
   }
 
   private static func parseExpectation(
     _ entry: YAMLEntry, _ figures: @autoclosure () -> [SystemSchema.MetricDefinition],
-    _ context: ParseContext
+    roles: [String], _ context: ParseContext
   ) -> ScenarioExpectation? {
     guard let value = context.resolveReference(entry.value) else { return nil }
     if value.isNull {
       return context.refuse(.missingValue, value.location, "nothing is expected of '\(entry.key)'")
+    }
+    if roles.contains(entry.key) {
+      return absences.read(value, context).map {
+        ScenarioExpectation(subject: entry.key, content: .absence($0))
+      }
     }
     let properties = context.system.properties + context.system.specProperties
     if properties.contains(entry.key) {
@@ -60,12 +69,15 @@ enum ExpectationParser {
           ? "name the latency too, as in '\(first).\(last)'"
           : DidYouMean.hint(for: words[0], among: latencies, kind: "latencies"))
     }
-    let known = properties + figures.map(\.name)
+    let known = properties + figures.map(\.name) + roles
     context.reportUnknownName(
       entry.key, entry.location, noun: "property or figure",
       plural: "properties and figures", known: known, code: .unknownExpectation)
     return nil
   }
+
+  private static let absences = FieldType<[ScenarioExpectation.Absence]>.list(
+    of: .enumKeyword("expectation of a role"), allowsSingle: true)
 
   private static var verdictWords: FieldType<Verdict> { FieldType<Verdict>.enumKeyword("verdict") }
 

@@ -20,6 +20,8 @@ struct ScenarioNames: Equatable, Sendable {
   private var schemas: Schemas
   var groups: [NodeGroup] = []
   var regions: [Named<NodeSet>] = []
+  /// The entries of `roles:`, as they were read.
+  private(set) var roles: [Named<ProgramRole>] = []
   /// The name of the part of each kind of request; empty if the system has only one kind.
   private(set) var requestParts: [String] = []
   /// The figures of parts that the file names. Only validation knows whether the parts exist.
@@ -54,6 +56,7 @@ struct ScenarioNames: Equatable, Sendable {
         _ = context.withoutReporting { field.set(&outline, [], node, context) }
       }
     }
+    context.names.roles = ProgramRole.peek(in: tree, context)
     peek("n", "f", "stake", "clients", "assumes")
     context.names.groups = makeGroups(outline, tree, context)
     peek("regions")
@@ -92,7 +95,7 @@ struct ScenarioNames: Equatable, Sendable {
     var first = 0
     var groups = context.system.groups
     // Without Nocturne's load, the programs of the clients decide for themselves what to do.
-    let programs = ProgramRole.peek(in: tree, context).nodeCount(ofClients: true)
+    let programs = context.names.roles.nodeCount(ofClients: true)
     if programs > 0, !context.system.hasNodeGroup(.clients) {
       groups.append(.init("client", "clients", count: .fixed(programs)))
     }

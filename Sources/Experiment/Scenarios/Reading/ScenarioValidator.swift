@@ -120,16 +120,18 @@ struct ScenarioValidator {
   }
 
   private func checkByzantineCount() {
-    guard let replicas = context.groups.first(where: { $0.role == .replicas }),
-      !scenario.cluster.isUnsafe
-    else { return }
-    let limit = scenario.replicaAllowance?.byzantine ?? NodeBound(amount: 0, stake: [])
+    if !scenario.cluster.isUnsafe { scenario.replicaAllowances.forEach(checkByzantineCount) }
+  }
+
+  private func checkByzantineCount(among replicas: FaultAllowance) {
+    let limit = replicas.byzantine
+    let own = scenario.faultModel.others.first { $0.name == replicas.roleName }?.value
     func subject(_ nodes: NodeSet) -> String {
       nodes.count == 1
         ? nodes.map(scenario.name).joined() + " is" : "\(nodes.count) \(replicas.plural) are"
     }
     func reason(_ nodes: NodeSet) -> String {
-      switch scenario.faultModel.replicas.byzantine {
+      switch (own ?? scenario.faultModel.replicas).byzantine {
       case 0: "but the system tolerates only crashes"
       case .f where !limit.stake.isEmpty:
         "with a stake of \(scenario.cluster.stake(of: nodes)), more than f = \(limit.amount)"
@@ -179,7 +181,7 @@ struct ScenarioValidator {
   private func validateLivenessSettings() {
     guard let phase = scenario.liveness, !context.system.isUnknown else { return }
     let quorum = min(scenario.cluster.quorum, scenario.smallestCore)
-    let dead = scenario.replicaAllowance.map { scenario.faultyNodes(in: $0).dead } ?? []
+    let dead = NodeSet(scenario.replicaAllowances.flatMap { scenario.faultyNodes(in: $0).dead })
     let count = scenario.cluster.stake(
       of: phase.core.subtracting(phase.includesSurvivors ? dead : []))
     if count < quorum {

@@ -75,9 +75,11 @@ extension Scenario {
 
 // The edits of the fields whose types stay inside this module.
 extension Scenario {
-  /// Removes the fields that do not affect a run, except `check:`.
+  /// Removes the fields that do not affect a run, except `check:` and what a role may leave undone.
   package mutating func removeExpectationsAndDraws() {
-    expected = Verbatim([])
+    let kept = expectations.filter { $0.absences != nil }
+    let entries = expected.source.entries.filter { kept.map(\.subject).contains($0.key) }
+    expected = Verbatim(kept, .mapping(entries.map { ($0.key, $0.value) }))
     paperFigures = Verbatim([])
     scaling = nil
     draw = []
@@ -96,7 +98,9 @@ extension Scenario {
   package mutating func allowLackOfAnswers() {
     let expectation = ScenarioExpectation(
       subject: "completed", content: .figure(.count, .atLeast(0)))
-    expected = Verbatim([expectation], .mapping([("completed", .scalar("at least 0"))]))
+    let entries = expected.source.entries.map { ($0.key, $0.value) }
+    expected = Verbatim(
+      expectations + [expectation], .mapping(entries + [("completed", .scalar("at least 0"))]))
   }
 
   package mutating func removeFormula(_ name: String) {

@@ -5,6 +5,7 @@ extension FormulaProperty {
   /// `G (p -> O q)`, because such facts stay.
   package var isLatchedInvariant: Bool {
     guard isStateless, isSafety, !hasTimeBound, let table = text.table,
+      text.summedPropositions.isEmpty,
       propositions.allSatisfy({ $0.lifetime == .latched })
     else { return false }
     let rising = table.atoms.reversed().reduce(UInt64(0)) { bits, name in

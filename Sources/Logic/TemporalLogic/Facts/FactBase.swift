@@ -58,6 +58,10 @@ public struct FactBase: Sendable {
   var keepsAllFacts = false
   /// The nodes that have emitted each revocable fact; nil in a search without crashes.
   var holders: OrderedMap<HeldFact, NodeSet>? = OrderedMap()
+  /// Nil unless a formula has a `sum`.
+  var summed: SummedFacts?
+  /// The fact of ``insertLogged(_:_:beginsLine:isSaidToLast:)``, until the monitors take it.
+  var loggedFact: LoggedFact?
   private var isSkipped: [Bool]
   /// The most recently revoked tuples, kept to explain violations.
   private(set) var revocations: [(projectionID: Int, tuple: FactValues, step: UInt64)] = []
@@ -164,6 +168,7 @@ public struct FactBase: Sendable {
     let slot = declaration.slotField.map { values[$0] }
     if let slot, slot < horizon { return recordFactForPrunedSlot(proposition, slot: slot) }
     if declaration.lifetime == .revocable { addHolder(origin.node, of: proposition, values) }
+    summed?.note(HeldFact(proposition: proposition, values: values), by: NodeID(Int(origin.node)))
     for projectionID in list { isSkipped[projectionID] = false }
     for projectionID in list where !isSkipped[projectionID] {
       let tuple = values.selectingColumns(projections[projectionID].fields)

@@ -73,7 +73,7 @@ extension FactBase {
     if isUsedByFormula(proposition) { revoke(proposition, intern(data)) }
   }
 
-  private mutating func intern(_ data: [FactDatum]) -> FactValues {
+  mutating func intern(_ data: [FactDatum]) -> FactValues {
     var values = FactValues(count: data.count)
     for (column, datum) in data.enumerated() {
       values[column] = if case .text(let text) = datum { internName(text) } else { datum.code }

@@ -8,15 +8,18 @@ package struct PropertyStatus: Hashable, Sendable {
   package var isExercised = false
   /// Whether the verdict depends on garbage-collected facts.
   package var dependsOnCollectedFacts = false
+  /// Says which fact a `sum` has lost.
+  package var doubt: String?
 
   package init(
     isViolated: Bool, isPending: Bool = false, isExercised: Bool,
-    dependsOnCollectedFacts: Bool = false
+    dependsOnCollectedFacts: Bool = false, doubt: String? = nil
   ) {
     self.isViolated = isViolated
     self.isPending = isPending
     self.isExercised = isExercised
     self.dependsOnCollectedFacts = dependsOnCollectedFacts
+    self.doubt = doubt
   }
 }
 
@@ -94,6 +97,7 @@ extension FactBase {
     for projection in projections { projection.table.encodeState(into: &writer) }
     // The tables have the facts themselves.
     for fact in holders?.elements ?? [] { writer.encode(fact.value) }
+    summed?.encodeState(into: &writer)
   }
 }
 
@@ -129,7 +133,8 @@ extension ParametricMonitor {
       isPending: instances.instances.contains { $0.isLive && $0.openSince != nil },
       isExercised: isExercised,
       dependsOnCollectedFacts: firstUncertainStep != nil
-        || base.lateFacts.contains { plan.propositions.contains($0.proposition) })
+        || base.lateFacts.contains { plan.propositions.contains($0.proposition) },
+      doubt: doubtAboutSum(base))
   }
 
   func encodeState(into writer: inout CanonicalWriter) {

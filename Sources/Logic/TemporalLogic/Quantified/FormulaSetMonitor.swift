@@ -26,6 +26,7 @@ package struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitori
       return plan
     }
     base = FactBase(Projection.schema, projections: layout.projections)
+    base.summed = SummedFacts(properties, Projection.schema)
     monitors = plans.map { ParametricMonitor($0) }
     var reevaluationRules = [[(monitor: Int, rule: ReevaluationRule)]](
       repeating: [], count: layout.projections.count)
@@ -67,6 +68,19 @@ package struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitori
     let earlier = base.changes.count
     projection.project(fact, change, at: moment, &base)
     if !eventMonitors.isEmpty { evaluateEvent(base.changes[earlier...]) }
+    if base.loggedFact != nil { insertLoggedFact() }
+  }
+
+  /// A step can log many lines, and a pulse lasts only for its own.
+  @inline(never)
+  private mutating func insertLoggedFact() {
+    guard let fact = base.loggedFact.take() else { return }
+    if fact.beginsLine, base.hasSingleStepFacts {
+      evaluateStep()
+      base.expireSingleStepFacts()
+    }
+    base.insert(fact.proposition, fact.values)
+    for monitor in monitors.indices { monitors[monitor].note(fact, base, at: moment) }
   }
 
   /// The end of the step evaluates these changes again, which only repeats a letter.
@@ -187,7 +201,7 @@ package struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitori
   }
 
   package mutating func startOfOldestWait(_ property: Int) -> UInt64? {
-    monitors[property].startOfOldestWait()
+    monitors[property].startOfOldestWait(base)
   }
 
   package var memory: MonitorMemoryUsage {

@@ -21,6 +21,8 @@ struct ParametricMonitor: Sendable {
   /// Nil unless a simulation checks a formula like `G F p` or `F G p`.
   var history: LetterHistory?
   private var isBetweenSteps = false
+  /// Nil until a log has given a fact.
+  private var repeats: RepeatedPremises?
 
   init(_ plan: PropertyPlan) {
     if plan.property.isAboutSteadyState { history = LetterHistory() }
@@ -103,6 +105,13 @@ struct ParametricMonitor: Sendable {
     }
   }
 
+  mutating func note(_ fact: LoggedFact, _ base: FactBase, at moment: RunPosition) {
+    var own = repeats.take() ?? RepeatedPremises(plan.property)
+    let deadline = plan.span.flatMap { boundInMicroseconds($0, base) }
+    own.note(fact, at: moment, deadline: deadline, plan, base)
+    repeats = own
+  }
+
   /// Adds the time between two steps to the history. No instance moves, because that is no step.
   mutating func recordEndOfPulse(
     _ change: FactBase.TupleChange, _ rule: ReevaluationRule, _ base: FactBase,
@@ -155,7 +164,7 @@ struct ParametricMonitor: Sendable {
   private mutating func advanceInstance(
     for bindings: VariableBindings, _ base: FactBase, _ moment: RunPosition
   ) {
-    if violation != nil { return }
+    if violation != nil || base.summed != nil && base.lostFact(of: plan.property) != nil { return }
     let values = plan.valuesOfForallVariables(bindings)
     let offset = instances.indexOfInstance(values)
     let before = offset < 0 ? plan.idleState : instances.instances[Int(offset)].state
@@ -277,6 +286,7 @@ struct ParametricMonitor: Sendable {
     var end = self
     end.checkDeadline(base, at: moment)
     if let violation = end.violation { return MonitorResult(.violated, violation: violation) }
+    if let doubt = doubtAboutSum(base) { return MonitorResult(doubt: doubt) }
     if let firstUncertainStep {
       return MonitorResult(
         .inconclusive, obligation: "step \(firstUncertainStep) depends on garbage-collected facts")
@@ -297,13 +307,31 @@ struct ParametricMonitor: Sendable {
         obligation: formatter.describePendingEventuality(
           plan.makeBindings(oldest.values), since: since))
       result.pendingSince = since.microseconds
+    } else if let open = repeats?.late ?? repeats?.oldest(plan, base) {
+      let name = base.schema.propositions[open.premise].name
+      result = MonitorResult(
+        doubt: "a log repeats '\(name)' at \(Ticks(open.since.microseconds)), and only an earlier "
+          + "line meets that wait of \(plan.property.name); give the patterns 'lifetime: pulsed' "
+          + "if each line counts, or 'lifetime: latched' if once is enough")
+      if repeats?.late == nil { result.pendingSince = open.since.microseconds }
     }
     return result
   }
 
+  /// Says why its `sum` is wrong; nil if no fact is lost.
+  func doubtAboutSum(_ base: FactBase) -> String? {
+    base.lostFact(of: plan.property).map {
+      "two facts '\(base.schema.propositions[$0].name)' are equal, and the 'sum' of "
+        + "\(plan.property.name) counts them once; give that fact a field with an ID of its own"
+    }
+  }
+
   /// The result if the second half of the run repeats for ever.
   func steadyResult(_ base: FactBase, at moment: RunPosition) -> MonitorResult {
-    let last = finalResult(base, at: moment)
+    var last = finalResult(base, at: moment)
+    if last.doubt != nil, last.pendingSince ?? 0 > moment.microseconds / 2 {
+      last = MonitorResult(.presumablyHolds)
+    }
     if [.violated, .inconclusive].contains(last.verdict) { return last }
     guard let failing = history?.failingBinding(end: moment.microseconds, plan) else {
       return last.verdict == .presumablyViolated ? MonitorResult(.presumablyHolds) : last
@@ -324,7 +352,10 @@ struct ParametricMonitor: Sendable {
 
   /// The start of the oldest open obligation, in microseconds; nil if none is open. It is 0 after
   /// a violation, because the formula can then never be met.
-  mutating func startOfOldestWait() -> UInt64? {
-    violation != nil ? 0 : instances.oldestPendingInstance()?.openSince?.microseconds
+  mutating func startOfOldestWait(_ base: FactBase) -> UInt64? {
+    if violation != nil { return 0 }
+    let own = instances.oldestPendingInstance()?.openSince?.microseconds
+    guard let repeated = repeats?.oldest(plan, base) else { return own }
+    return min(own ?? .max, repeated.since.microseconds)
   }
 }

@@ -48,8 +48,14 @@ extension PropertyPlan {
   func unify(
     _ pattern: WildcardFreePattern, with tuple: FactValues, _ bindings: inout VariableBindings
   ) -> Bool {
-    for offset in pattern.arguments.indices {
-      let argument = pattern.arguments[offset]
+    unify(pattern.arguments, with: tuple, &bindings)
+  }
+
+  func unify(
+    _ arguments: [PatternArgument], with tuple: FactValues, _ bindings: inout VariableBindings
+  ) -> Bool {
+    for offset in arguments.indices {
+      let argument = arguments[offset]
       if case .variable(let variable, _) = argument, variable >= property.quantifiedCount {
         continue
       }

@@ -38,12 +38,10 @@ struct OrderSearch {
   private let properties: [Property<LedgerFact>]
   private let checked: [Property<LedgerFact>]
   private let eventCount, maxEvents: Int
-  /// The facts that a formula adds up.
-  private let summed: [String]
   /// The type of an event that has another result at another time.
   private var timedType: String?
-  /// One of `summed` that an order has emitted twice with equal fields.
-  private var repeatedFact: String?
+  /// The properties that have lost a fact in some order, each with the reason.
+  private var doubts: [Named<String>] = []
   private var counts = ModelCheckResult.StateSpaceCounts()
   private var limit: SearchLimits.Reason?
   /// Nil unless the search is complete.
@@ -65,7 +63,6 @@ struct OrderSearch {
     maxEvents =
       check.statedFields.contains("commands") ? min(check.commands, eventCount) : eventCount
     let isFrozen = check.statedFields.contains("clock") && check.clock == nil
-    summed = checked.flatMap { $0.formula?.summedPropositions ?? [] }
     let monitors = EventMonitors(checked)
     var level = [
       State(
@@ -139,14 +136,9 @@ struct OrderSearch {
     }
   }
 
-  /// Looks for the two things that would make a proof misleading.
+  /// Looks for a result that depends on the time, which would make a proof misleading.
   private mutating func examineLastEvent(of state: inout State) {
     guard let (event, folded) = state.path.last else { return }
-    for fact in folded.effect.facts where summed.contains(fact.name) {
-      if state.path.flatMap(\.folded.effect.facts).count(where: { $0 == fact }) > 1 {
-        repeatedFact = fact.name
-      }
-    }
     guard timedType == nil, !state.shifted.isEmpty else { return }
     let verdicts = state.monitors.verdicts
     for index in state.shifted.indices
@@ -159,7 +151,11 @@ struct OrderSearch {
     counts.distinct += 1
     counts.depth = state.path.count + 1
     for name in checked.map(\.name) where !failures.contains(where: { $0.name == name }) {
-      let verdict = state.monitors.result(of: name).verdict
+      let result = state.monitors.result(of: name)
+      let verdict = result.verdict
+      if let reason = result.doubt, !doubts.contains(where: { $0.name == name }) {
+        doubts.append(Named(name, reason))
+      }
       if verdict != .vacuous, !exercised.contains(name) { exercised.append(name) }
       // After the last event nothing changes, so what has not come will never come.
       if verdict == .violated || verdict == .presumablyViolated && state.path.count == eventCount {
@@ -202,11 +198,6 @@ struct OrderSearch {
         "check.clock", "the result of '\(timedType)' depends on the times of the events",
         hint: "add 'clock: frozen' under 'check:', and test other times with 'hunt'")
     }
-    if let repeatedFact {
-      add(
-        "facts", "two facts '\(repeatedFact)' are equal, and 'sum' counts them once",
-        hint: "give that fact a field with an ID of its own")
-    }
     add("events", "each event comes once, at its own time or 1 ms after the one before it")
     if maxEvents < eventCount {
       add("check.commands", "an order ends after \(maxEvents) of \(eventCount) events")
@@ -231,6 +222,8 @@ struct OrderSearch {
     } else if !property.isAboutEvents {
       result.premise =
         "it has a time bound, or a fact or a parameter of the ledger, so the order of the events does not decide it; use 'hunt'"
+    } else if let doubt = doubts.first(where: { $0.name == property.name }) {
+      result.premise = doubt.value
     } else if orders != nil, maxEvents == eventCount || property.formula?.isSafety != false {
       result.verdict = exercised.contains(property.name) ? .holds : .vacuous
     }

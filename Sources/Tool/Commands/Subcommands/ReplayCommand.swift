@@ -154,6 +154,7 @@ private struct ReplayCommand {
     var aggregator = CaseAggregator(
       scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: true,
       demands: input.demands(on: 1, of: scenarioCase.scenario))
+    aggregator.demandsOnAllSeeds = input.demandsOnAllSeeds(beyond: 1, of: scenarioCase.scenario)
     if let trap { aggregator.totals.add(trap, after: run) } else { aggregator.addRun(run) }
     return aggregator.makeReport { seed in
       record.map { CommandLineText.shellLine(["replay", $0.folder, "--seed", "\(seed)"]) }

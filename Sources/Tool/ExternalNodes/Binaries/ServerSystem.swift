@@ -10,11 +10,15 @@ enum ServerSystem {
   static func hello(for outline: RoleOutline) -> JSON {
     var fields: OrderedMap<String, [String]> = OrderedMap()
     for pattern in outline.patterns {
-      let named: [String] = LogPattern.fieldNames(in: pattern.value)
+      let named: [String] = LogPattern.fieldNames(in: pattern.value.text)
       fields[pattern.name] = ((fields[pattern.name] ?? [nodeField]) + named).withoutDuplicates
     }
-    let facts: [JSON] = fields.map {
-      JSON(object: [("name", JSON($0.key)), ("fields", JSON(list: $0.value.map { JSON($0) }))])
+    let facts: [JSON] = fields.map { fact in
+      let lifetime: Proposition.Lifetime? =
+        outline.patterns.filter { $0.name == fact.key }.compactMap(\.value.lifetime).first
+      return JSON(
+        object: [("name", JSON(fact.key)), ("fields", JSON(list: fact.value.map { JSON($0) }))]
+          + (lifetime.map { [("lifetime", JSON($0.rawValue))] } ?? []))
     }
     return JSON(object: [
       ("nocturne", JSON(Int(Hello.version))), ("release", JSON("its own")),

@@ -244,13 +244,17 @@ extension LineProcess {
       case .lineTooLong:
         ChildFailure(
           .invalid, "your program wrote a line of more than \(Self.maxLineBytes >> 20) MiB")
+      case .logTooLong:
+        ChildFailure(
+          .timedOut, "your program logged more than \(Self.maxLogBytes >> 20) MiB in one step",
+          details: ["hint: look for a loop that logs"])
       }
     return terminate(after: failure)
   }
 }
 
 private func lines(of bytes: [UInt8]) -> [String] {
-  bytes.split(separator: 0x0A).map { excerpt(Array($0)) }
+  LogText.shownLines(of: bytes).map { excerpt($0) }
 }
 
 /// Returns at most 300 bytes of a line as text, including the byte at `position`.

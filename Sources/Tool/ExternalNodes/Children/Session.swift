@@ -57,6 +57,7 @@ final class Session: @unchecked Sendable {
   private var panic: (report: PanicReport, exchangesBefore: Int)?
   private var panickedNodes = NodeSet()
   private var logWatcher: LogWatcher
+  private var contacts = Contacts()
   private var signals: UInt64 = 0
   private var lacks: [String] = []
   private var aborted = false
@@ -143,6 +144,8 @@ final class Session: @unchecked Sendable {
     withConversation { attackers?.note(effects, of: copy) }
   }
 
+  func note(_ new: Contacts) { withConversation { contacts.merge(new) } }
+
   func countSignal() { withConversation { signals += 1 } }
 
   /// Adds what only the programs show, so that a run without it does not count as checked.
@@ -150,6 +153,7 @@ final class Session: @unchecked Sendable {
     pausedTasks.complete(&measured, of: scenario)
     measured.spinPlaces += binaryWatch.spinPlaces.sorted()
     measured.lacks = withConversation { lacks }
+    measured.sightings += withConversation { logWatcher.sightings + contacts.sightings(of: roles) }
     withConversation { attackers }?.complete(&measured, of: scenario)
     scenario.addRoles(to: &measured, signals: withConversation { signals }, hasSeen: hasSeen)
   }
@@ -159,7 +163,15 @@ final class Session: @unchecked Sendable {
     withConversation { conversation.debug(binaries.instance(of: node)) }
   }
 
-  var logDoubt: String? { withConversation { logWatcher.doubt } }
+  /// The facts of correct nodes whose lines in the log have no end yet.
+  var pendingFacts: [(name: String, node: NodeID)] {
+    withConversation { logWatcher.pendingFacts.filter { !byzantine.contains($0.node) } }
+  }
+
+  /// Ends the last line in the log of a process that has crashed.
+  func endLog(of handle: StateHandle, _ context: inout Context<External>) {
+    withConversation { observeFacts(in: [], of: handle, hasEnded: true, &context) }
+  }
 
   /// The seed for a node that starts now; nil if it gets none.
   func drawSeed(_ context: inout Context<External>) -> UInt64? {
@@ -248,34 +260,43 @@ final class Session: @unchecked Sendable {
       }
       if pausesTasks { tasks.read(reply.effects, of: node, instance: handle.index) }
       if binaryNodes.contains(node) { binaries.read(reply, of: node, instance: handle.index) }
-      accept(reply, &context, body)
+      accept(reply, of: handle, &context, body)
     }
   }
 
   private func accept(
-    _ reply: Conversation.Reply, _ context: inout Context<External>,
+    _ reply: Conversation.Reply, of handle: StateHandle, _ context: inout Context<External>,
     _ body: (Conversation.Reply, inout Context<External>) throws(WireError) -> Void
   ) {
-    var log = LogWatcher.withoutColours(conversation.log)
+    var log = LogText.withoutColours(conversation.log)
     if let code = reply.exitCode {
       log += "\n\(TraceEntry.processPrefix)exited with code \(code)\n".utf8
     }
-    for line in log.split(separator: 0x0A).map({ String(decoding: $0, as: UTF8.self) }) {
-      context.log(line)
+    if context.logLines != nil {
+      for line in LogText.shownLines(of: log) { context.log(String(decoding: line, as: UTF8.self)) }
+    }
+    for line in log.split(separator: 0x0A) {
       attackers?.note(logged: line, by: context.me)
-      if line.hasPrefix(TraceEntry.forgeryPrefix), !byzantine.contains(context.me) {
+      if line.starts(with: TraceEntry.forgeryPrefix.utf8), !byzantine.contains(context.me) {
         return conversation.fail(Attackers.forgeryOfCorrectNode)
       }
     }
-    var line = reply.line
-    do throws(WireError) {
-      try body(reply, &context)
-      for effect in logWatcher.effects(of: log, at: context.me, beside: reply.effects) {
-        line = Array(effect.bytes)
-        try reader.perform(effect, &context)
+    do throws(WireError) { try body(reply, &context) } catch {
+      return conversation.fail(error, in: reply.line)
+    }
+    logWatcher.note(reply.effects?.parts ?? [])
+    observeFacts(
+      in: log, of: handle, hasEnded: reply.panic != nil && !reply.survivesPanic, &context)
+  }
+
+  private func observeFacts(
+    in log: [UInt8], of handle: StateHandle, hasEnded: Bool, _ context: inout Context<External>
+  ) {
+    guard let instance = handle.index else { return }
+    for finding in logWatcher.read(log, of: context.me, instance: instance, hasEnded: hasEnded) {
+      do throws(WireError) { try reader.observe(finding, &context) } catch {
+        return conversation.fail(error, in: Array(finding.effect.bytes))
       }
-    } catch {
-      conversation.fail(error, in: line)
     }
   }
 

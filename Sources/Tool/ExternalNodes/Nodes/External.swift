@@ -98,13 +98,15 @@ enum External: ClientSystem {
     case abandoned(request: UInt64)
     /// An attempt has had no effect. Formulas do not see this.
     case failed(attempt: UInt64)
+    /// A declared fact that a pattern has read from a log.
+    case logged(label: UInt8, values: [FactDatum], beginsLine: Bool, isSaidToLast: Bool)
 
     static let ownNames = ["panicked", "invoked", "answered", "abandoned"]
     static var labels: [String] { Hello.current.facts.map(\.name) + ownNames }
 
     var label: UInt8 {
       switch self {
-      case .declared(let label, _): label
+      case .declared(let label, _), .logged(let label, _, _, _): label
       case .panicked: UInt8(Hello.current.facts.count)
       case .invoked, .failed: UInt8(Hello.current.facts.count + 1)
       case .answered: UInt8(Hello.current.facts.count + 2)
@@ -112,9 +114,17 @@ enum External: ClientSystem {
       }
     }
 
+    /// Nil unless the child has declared the fact.
+    var values: [FactDatum]? {
+      switch self {
+      case .declared(_, let values), .logged(_, let values, _, _): values
+      case .panicked, .invoked, .answered, .abandoned, .failed: nil
+      }
+    }
+
     var description: String {
       switch self {
-      case .declared(let label, let values):
+      case .declared(let label, let values), .logged(let label, let values, _, _):
         let fields = zip(Hello.current.facts[Int(label)].fields, values).map { "\($0.name): \($1)" }
         return labelText + (fields.isEmpty ? "" : "(\(fields.joined(separator: ", ")))")
       case .panicked(let panic, _): return "panicked(\(panic.text))"
@@ -264,9 +274,12 @@ struct ExternalProjection: FactProjection {
     _ fact: External.Fact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
     if case .failed = fact { return }
+    if case .logged(let label, let values, let beginsLine, let lasts) = fact {
+      return base.insertLogged(Int(label), values, beginsLine: beginsLine, isSaidToLast: lasts)
+    }
     let values: [FactDatum] =
       switch fact {
-      case .declared(_, let values): values
+      case .declared(_, let values), .logged(_, let values, _, _): values
       case .panicked, .failed: []
       case .invoked(let request, _), .answered(let request, _, _), .abandoned(let request):
         [.number(request % AttemptingClient.stride)]

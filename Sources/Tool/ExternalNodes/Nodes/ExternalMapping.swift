@@ -71,7 +71,9 @@ struct ExternalMapping: SpecMapping {
       let values = (try? declared.readAbstraction(abstraction.json)) ?? []
       updates = zip(declared.stateVariables, values).map { .assign($0, at: [.node(step.node)], $1) }
     }
-    for case .observe(.declared(let label, let data), let change) in step.effects {
+    for case .observe(let emitted, let change) in step.effects {
+      guard let data = emitted.values else { continue }
+      let label = emitted.label
       let variables = declared.variables.filter {
         if case .fact(label) = $0.source { true } else { false }
       }

@@ -38,10 +38,16 @@ struct ExternalReplica: Node {
     step(input, &context, chooses: true)
     if !hasPanicked { system?.sockets.flush(&context) }
     if let copy { session.note(context.effects, of: copy) }
+    guard let contacts = system?.sockets.takeContacts() else { return }
+    session.note(contacts)
+    if contacts.accepted.contains(where: { $0.index >= session.reader.replicaCount }) {
+      context.measure(.connectionAccepted)
+    }
   }
 
   /// Chooses the kind of a program's crash. Its peers notice that at once, and its files later.
   func kernelAfterCrash(_ context: inout Context<External>) -> Self? {
+    if role != nil { session.endLog(of: handle, &context) }
     guard !hasPanicked || isBinary, var rest = system?.afterProcessCrash else { return nil }
     if session.crashKinds.choosesPowerLoss(&context) {
       context.log(TraceEntry.processPrefix + "power loss, which closes no connection")
@@ -209,7 +215,7 @@ struct ExternalReplica: Node {
     if reply.readsClock { _ = context.now }
     state = (reply.state ?? reply.undescribed).map(Payload.init)
     if var panic = reply.panic?.report {
-      let plain = LogWatcher.withoutColours(Array(panic.text.utf8))
+      let plain = LogText.withoutColours(Array(panic.text.utf8))
       panic.text = String(decoding: plain, as: UTF8.self)
       if let lastLack {
         // The answer has room for only the start of a long text.

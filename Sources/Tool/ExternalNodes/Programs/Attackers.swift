@@ -46,8 +46,8 @@ struct Attackers {
 
   mutating func note(_ effects: some Sequence<Effect<External>>, of copy: Copy) {
     for effect in effects {
-      if case .observe(.declared(let label, _), _) = effect {
-        facts[copy, default: []].insert(label)
+      if case .observe(let fact, _) = effect, fact.values != nil {
+        facts[copy, default: []].insert(fact.label)
       }
       guard !correct.contains(copy.node), !senders.contains(copy),
         let outgoing = OutgoingMessage(effect), !outgoing.receivers.intersection(correct).isEmpty
@@ -57,8 +57,9 @@ struct Attackers {
     }
   }
 
-  mutating func note(logged line: String, by node: NodeID) {
+  mutating func note(logged bytes: ArraySlice<UInt8>, by node: NodeID) {
     guard altered.contains(node), !forgers.active.contains(node) else { return }
+    let line = String(decoding: bytes, as: UTF8.self)
     if line == Self.forgerMark { forgers.able.insert(node) }
     if line.contains(TraceEntry.forgeryPrefix) { forgers.active.insert(node) }
   }

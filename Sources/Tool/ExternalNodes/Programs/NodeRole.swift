@@ -94,13 +94,27 @@ struct NodeRole: Sendable {
       }
     }
     self.image = image.changes
-    patterns = try role.value.facts.map { fact throws(Mistake) in
-      if let pattern = LogPattern(fact.value, for: fact.name, among: hello.facts) { return pattern }
+    patterns = try role.value.facts.map { entry throws(Mistake) in
+      try Self.pattern(entry, at: "\(path).facts.\(entry.name)", among: hello.facts)
+    }
+  }
+
+  private static func pattern(
+    _ entry: Named<LinePattern>, at path: String, among facts: [Proposition]
+  ) throws(Mistake) -> LogPattern {
+    let fact = facts.first { $0.name == entry.name }
+    guard let pattern = fact.flatMap({ LogPattern(entry.value, for: $0) }) else {
       throw Mistake(
-        "\(path).facts.\(fact.name)",
-        "a pattern begins with text, and names only its fact's fields",
+        path, "a pattern begins with text, and names only its fact's fields",
         hint: "for a fact with the field 'term', write 'became leader at term {term}'")
     }
+    let declared = pattern.fact.lifetime
+    guard entry.value.lifetime ?? declared == declared else {
+      throw Mistake(
+        path, "the fact '\(entry.name)' already has the lifetime '\(declared.rawValue)'",
+        hint: "give it one lifetime in all patterns and cases, and in the program of '--node'")
+    }
+    return pattern
   }
 
   /// Checks a scenario's roles against the system, and against `--role` and `--disks`.
@@ -178,19 +192,6 @@ struct NodeRole: Sendable {
       "roles.\(role.name)",
       "the Byzantine role '\(role.name)' has the program and the settings of '\(correct.name)'",
       hint: hint + ", or turn its attack on by its own 'args', 'environment' or 'files'")
-  }
-}
-
-extension [Named<ProgramRole>] {
-  /// The correct servers among which a Byzantine role takes its place: those before it, or else
-  /// the first ones. It is nil for any other role.
-  fileprivate func model(of role: Element) -> Element? {
-    guard role.value.isByzantine else { return nil }
-    func isCorrectServer(_ other: Element) -> Bool {
-      !other.value.isClient && !other.value.isByzantine
-    }
-    return prefix { $0.name != role.name }.last(where: isCorrectServer)
-      ?? first(where: isCorrectServer)
   }
 }
 

@@ -17,6 +17,8 @@ struct SocketTable {
   private var lastPort = freePorts.lowerBound
   /// The packets of this step that belong to no stream.
   private var outbox: [(packet: Packet, receiver: NodeID)] = []
+  /// Those since the last call of ``takeContacts()``.
+  private var contacts: Contacts?
 
   init(of me: NodeID, hostCount: Int, seed: UInt64, canTimeOut: Bool, resetsUnknownStreams: Bool) {
     self.me = me
@@ -31,6 +33,19 @@ struct SocketTable {
     sockets.indices.filter { sockets[$0].isTouched }.compactMap {
       sockets[$0].takeNews(always: sockets[$0].number == socket)
     }
+  }
+
+  /// Returns nil if this machine has neither called nor accepted another since the last time.
+  mutating func takeContacts() -> Contacts? { contacts.take() }
+
+  mutating func noteCall() {
+    contacts = Contacts(callers: [me], accepted: contacts?.accepted ?? [])
+  }
+
+  private mutating func noteCall(from caller: NodeID?) {
+    guard let caller, caller != me else { return }
+    contacts = contacts ?? Contacts()
+    contacts?.accepted.insert(caller)
   }
 
   /// Sends the packets of a step. So one segment can carry several writes and an acknowledgement.
@@ -165,6 +180,7 @@ struct SocketTable {
     sockets[index].backlog?.removeFirst()
     sockets[new].number = number
     sockets[new].listener = nil
+    noteCall(from: sockets[new].peer.flatMap { node(at: $0.address) })
     return sockets[new].peer
   }
 
@@ -194,6 +210,7 @@ struct SocketTable {
     sockets[index].local = route.source
     sockets[index].peer = route.destination
     guard !sockets[index].isDatagram, let receiver = node(at: peer.address) else { return }
+    if receiver != me { noteCall() }
     let stream = makeStream(to: receiver, handshake: Packet(kind: .open, route: route))
     sockets[index].stream = stream
     throw .inProgress
@@ -211,6 +228,7 @@ struct SocketTable {
     try sockets[index].reportError()
     let packet = Packet(kind: .datagram, route: try route(from: index, to: peer), bytes: bytes)
     outbox.append((packet, receiver))
+    if receiver != me { noteCall() }
   }
 
   // MARK: The network's inputs
@@ -228,7 +246,9 @@ struct SocketTable {
     if let found { sockets[found].isTouched = true }
     switch (packet.kind, found) {
     case (.open, _) where sockets.contains(where: { $0.stream?.remote == packet.from }): break
-    case (.open, nil): reset(packet, of: sender)
+    case (.open, nil):
+      if sender == me { noteCall() }
+      reset(packet, of: sender)
     case (.open, let index?):
       var new = Socket(isDatagram: false, number: nil)
       new.listener = sockets[index].number
@@ -238,7 +258,9 @@ struct SocketTable {
       new.stream = makeStream(to: sender, handshake: Packet(kind: .accept))
       new.receive(packet, at: now)
       sockets.append(new)
-    case (.datagram, let index?): sockets[index].datagrams.append((source, packet.bytes))
+    case (.datagram, let index?):
+      sockets[index].datagrams.append((source, packet.bytes))
+      noteCall(from: sender)
     case (.datagram, nil):
       outbox.append((Packet(kind: .unreachable, route: (destination, source)), sender))
     case (.unreachable, let index?) where sockets[index].peer != nil:

@@ -77,10 +77,13 @@ struct EffectReader {
     }
   }
 
-  /// Performs one effect that needs neither a store nor a socket.
-  func perform(_ effect: JSON, _ context: inout Context<External>) throws(WireError) {
-    let (name, values) = try split(effect)
-    try perform(name, values, effect, &context)
+  /// Emits a fact from a log.
+  func observe(_ found: LogWatcher.Finding, _ context: inout Context<External>) throws(WireError) {
+    let (fact, change) = try fact(found.effect, split(found.effect).values, isRetracted: false)
+    context.observe(
+      .logged(
+        label: fact.label, values: fact.values ?? [], beginsLine: found.beginsLine,
+        isSaidToLast: found.isSaidToLast), change)
   }
 
   private func perform(

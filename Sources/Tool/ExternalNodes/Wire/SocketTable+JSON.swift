@@ -18,6 +18,7 @@ extension SocketTable {
     let (call, socket) = try SocketCall.read(calls.last ?? list)
     var line: [UInt8] = []
     let foreign = foreignAddress(in: call, on: socket)
+    if foreign != nil, case .connect = call { noteCall() }
     do throws(SocketError) {
       if foreign != nil { throw .unreachable }
       let result = try perform(call, on: socket)

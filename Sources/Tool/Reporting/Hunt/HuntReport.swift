@@ -73,6 +73,8 @@ public struct HuntReport: HasRequirements, Canonical {
   package var isInterrupted = false
   /// The cases in which no run has put a property of progress to the test.
   package var casesOfOnlySafety: [String] = []
+  /// The faults beside which the system claims only safety, such as `dead replicas`.
+  package var excusedFaults: [String] = []
   /// The things that the scenario asks for, and that no run has checked.
   package var gaps: [Requirement] = []
   /// Says which nodes a faulty store has taken out of the properties.
@@ -141,7 +143,7 @@ public struct HuntReport: HasRequirements, Canonical {
       "onlySafety": casesOfOnlySafety, "smallRuns": smallRuns, "texts": specTexts.unlessEmpty,
       "taskPauseRuns": (taskPauseRuns > 0 ? taskPauseRuns : nil).unlessNil,
       "spinPlaces": spinPlaces.sorted().unlessEmpty, "lacks": lacks.unlessEmpty,
-      "progress": progress.map(\.json).unlessNil,
+      "noProgressWith": excusedFaults.unlessEmpty, "progress": progress.map(\.json).unlessNil,
       "unsavedFailures": (unsavedFailures > 0 ? unsavedFailures : nil).unlessNil,
       "knownPanicRuns": (knownPanicRuns > 0 ? knownPanicRuns : nil).unlessNil,
       "lostProcesses": (lostProcesses > 0 ? lostProcesses : nil).unlessNil,

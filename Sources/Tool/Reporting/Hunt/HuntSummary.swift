@@ -65,7 +65,10 @@ package struct HuntSummary {
     let known = report.violations.count - violations.count
     let unsaved =
       "; a hunt saves no more bugs than that, so it left out \(report.unsavedFailures, of: "failure")"
-    let scope = Text.onlySafety(in: report.casesOfOnlySafety, of: coverage.all(.case).count)
+    let excused = report.excusedFaults.joined(separator: " or ")
+    let scope =
+      Text.onlySafety(in: report.casesOfOnlySafety, of: coverage.all(.case).count)
+      + (excused.isEmpty ? "" : "; progress with \(excused) was not checked")
     return switch report.outcome {
     case .unmet:
       "\(count, of: "bug") found in \(work)" + (known > 0 ? ", besides \(known) known" : "")

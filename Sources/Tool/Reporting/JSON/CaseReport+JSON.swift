@@ -27,6 +27,8 @@ extension CaseReport: JSONRecord {
       "paper": paper.unlessEmpty, "spec": specs.summaryJSON,
       "ignoredNodes": measured.ignoredNodes.unlessEmpty,
       "spinPlaces": measured.spinPlaces.unlessEmpty, "lacks": measured.lacks.unlessEmpty,
+      "unmatchedPatterns": unmatchedPatterns.unlessEmpty,
+      "gapsOfFewSeeds": gapsOfFewSeeds.unlessEmpty,
       "standstill": measured.standstill.unlessNil, "faultModel": faultScope,
       "skippedSteps": measured.skippedSteps.unlessNil,
       "excusedPanic": measured.excusedPanic.unlessNil,

@@ -19,7 +19,7 @@ struct CaseTopics {
     Block.section("Properties: " + item.verdictCountsText, isOpen: !item.notable.isEmpty) {
       if let text = item.measured.ignoredFactsText { Block.paragraph("Note: \(text).") }
       if ![item].progressText.isEmpty { Block.paragraph("Progress: \([item].progressText).") }
-      (describeLacks(item.measured.lacks)
+      (describeLacks(item.measured.lacks) + describeUnmatched(item.unmatchedPatterns)
         + [item.measured.excusedPanic].compactMap { $0.map(describeExcusedPanic) }).map {
           Block.paragraph("Not covered: \($0).")
         }

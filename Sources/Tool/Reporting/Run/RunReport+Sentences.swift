@@ -11,7 +11,8 @@ extension RunReport {
       return "Every property is vacuous, so this shows nothing about them."
     }
     let names = cases.filter(\.checksOnlySafety).map(\.name)
-    return "No property is violated\(Text.onlySafety(in: names, of: cases.count))."
+    let gap = cases.flatMap(\.gapsOfFewSeeds).first.map { "; but in this seed, " + $0 } ?? ""
+    return "No property is violated\(Text.onlySafety(in: names, of: cases.count))\(gap)."
   }
 
   /// The first word of the answer. A scenario that also has a case without a failure has passed.

@@ -230,6 +230,7 @@ package struct RunSummary: Sendable {
       "not covered",
       ["other seeds, and faults that the scenario does not list"]
         + describeLacks(cases.flatMap(\.measured.lacks))
+        + describeUnmatched(cases.flatMap(\.unmatchedPatterns))
         + cases.compactMap(\.measured.excusedPanic).prefix(1).map(describeExcusedPanic))
     if described.allSatisfy({ $0.mainFailure == nil }) {
       Block.list("vacuous", names(with: .vacuous), lines: 1)

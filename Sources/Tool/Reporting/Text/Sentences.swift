@@ -381,6 +381,13 @@ func describeLacks(_ lacks: [String]) -> [String] {
   return lacks.isEmpty ? [] : ["the simulated machines lack: " + list]
 }
 
+/// - Parameter paths: Each is `roles.ROLE.facts.FACT`.
+func describeUnmatched(_ paths: [String]) -> [String] {
+  let parts = paths.withoutDuplicates.map { $0.split(separator: ".") }.filter { $0.count == 4 }
+  let list = Text.list(parts.map { "\($0[3]) of \($0[1])" }, within: 110)
+  return parts.isEmpty ? [] : ["patterns that never matched: " + list]
+}
+
 func describeExcusedPanic(_ panic: String) -> String {
   "the rest of the attack after the panic of " + Text.truncated(panic, to: 140)
 }

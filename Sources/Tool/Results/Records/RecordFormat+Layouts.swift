@@ -3,7 +3,8 @@ extension RecordFormat {
   static let currentLayout = """
     struct CaseAccount runs:UInt64 exercised:[String] vacuous:[String] listed:[ListedFault]
       kinds:[String] refused:[Requirement] hasFailure:Bool hasRequest:Bool hasMissedRequest:Bool
-      hasAnswer:Bool total:CaseAccount.Outcomes best:CaseAccount.Outcomes
+      hasAnswer:Bool total:CaseAccount.Outcomes best:CaseAccount.Outcomes sightings:[Sighting]
+      hasFault:Bool hasFaultInService:Bool
     struct CaseAccount.Outcomes answered:UInt64 unreached:UInt64
     struct CaseReport name:String values:[ScenarioFieldValue] point:SweepPoint position:Int
       samples:[SeedPerformance] seedGroupPercentiles:[[UInt64]] runs:UInt64
@@ -12,8 +13,8 @@ extension RecordFormat {
       setup:CaseSetup? measured:Measurements drawn:[ScenarioFieldValue]
       computed:[ScenarioFieldValue] defaults:[ScenarioFieldValue] listedSeeds:[SeedSummary]
       distinctDigests:UInt64 digest:String replay:String traps:[RuntimeFailure]
-      agreesWithRealSignatures:Bool? gaps:[Requirement] checksOnlySafety:Bool leadsWithMismatch:Bool
-      isUnconfirmed:Bool
+      agreesWithRealSignatures:Bool? gaps:[Requirement] gapsOfFewSeeds:[String]
+      unmatchedPatterns:[String] checksOnlySafety:Bool leadsWithMismatch:Bool isUnconfirmed:Bool
     struct CaseReport.EndReasonCount ending:RunRecord.EndReason runs:UInt64
     struct CaseSetup system:String nodes:[CaseSetup.Nodes] regions:[CaseSetup.Region] replicas:Int
       quorum:Int clients:Int loads:[String] stages:[CaseSetup.Stage] hardware:String network:String
@@ -49,9 +50,9 @@ extension RecordFormat {
       violations:[HuntReport.Violation] unsavedFailures:UInt64 knownPanicRuns:UInt64
       lostProcesses:Int firstRefusal:String? coverage:HuntReport.Coverage continuedRuns:UInt64
       safetyRuns:UInt64 smallRuns:UInt64 replicasOfSmallRuns:Int? auditedRuns:UInt64 cpuUs:UInt64?
-      isInterrupted:Bool casesOfOnlySafety:[String] gaps:[Requirement] ignoredFacts:String?
-      taskPauseRuns:UInt64 spinPlaces:[String] lacks:[String] progress:ProgressBound?
-      childFailure:RuntimeFailure?
+      isInterrupted:Bool casesOfOnlySafety:[String] excusedFaults:[String] gaps:[Requirement]
+      ignoredFacts:String? taskPauseRuns:UInt64 spinPlaces:[String] lacks:[String]
+      progress:ProgressBound? childFailure:RuntimeFailure?
     struct HuntReport.Bug symptom:Symptom needs:[String]
     struct HuntReport.BugFile path:String bug:HuntReport.Bug isKnown:Bool hasFailed:Bool
     struct HuntReport.Skipped name:String reason:String
@@ -96,7 +97,7 @@ extension RecordFormat {
     struct ModeHistory.Span from:Ticks state:ModeHistory.State
     enum ModeHistory.State mode:String down unreported mixed
     struct MonitorResult verdict:Verdict violation:Violation? obligation:String?
-      pendingSince:UInt64?
+      pendingSince:UInt64? isDoubt:Bool
     struct NamedCount name:String node:String value:UInt64
     struct NamedDigest hex:String noun:String symbol:String
     struct OrderedMap<String+UInt64> storage:[OrderedMap<String+UInt64>.Element]
@@ -151,6 +152,8 @@ extension RecordFormat {
     struct Shard part:Shard.Part code:String sums:[CaseTotals] isStopped:Bool replay:String?
       failure:String?
     struct Shard.Part number:Int count:Int
+    struct Sighting kind:Sighting.Kind name:String path:String isSeen:Bool
+    enum Sighting.Kind success stage log connection pattern
     struct SignatureCounts signs:UInt64 verifies:UInt64 distinct:UInt64
     struct SpecMismatch seed:UInt64? step:UInt64 action:String reason:String instance:Int
       nearest:String? conjunct:String? place:[String] values:[ScenarioFieldValue]
@@ -189,6 +192,32 @@ extension RecordFormat {
       headline:String? signature:String?
     struct WorkShares.Counts runs:[UInt64] work:[UInt64] weights:[UInt64] allRuns:UInt64
       runsUntilUpdate:UInt64
+    """
+
+  static let layout15 = """
+    struct CaseAccount runs:UInt64 exercised:[String] vacuous:[String] listed:[ListedFault]
+      kinds:[String] refused:[Requirement] hasFailure:Bool hasRequest:Bool hasMissedRequest:Bool
+      hasAnswer:Bool total:CaseAccount.Outcomes best:CaseAccount.Outcomes
+    struct CaseReport name:String values:[ScenarioFieldValue] point:SweepPoint position:Int
+      samples:[SeedPerformance] seedGroupPercentiles:[[UInt64]] runs:UInt64
+      endings:[CaseReport.EndReasonCount] properties:[PropertySummary] specs:[SpecResult]
+      figures:[MetricCheckResult] paper:[PaperFigureResult] loadModel:String faultScope:FaultScope
+      setup:CaseSetup? measured:Measurements drawn:[ScenarioFieldValue]
+      computed:[ScenarioFieldValue] defaults:[ScenarioFieldValue] listedSeeds:[SeedSummary]
+      distinctDigests:UInt64 digest:String replay:String traps:[RuntimeFailure]
+      agreesWithRealSignatures:Bool? gaps:[Requirement] checksOnlySafety:Bool leadsWithMismatch:Bool
+      isUnconfirmed:Bool
+    struct HuntReport scenario:String settings:[String] bugFolder:String?
+      bugFiles:[HuntReport.BugFile] faultScopes:[FaultScope] specTexts:[String]
+      strategies:[HuntReport.Strategy] skipped:[HuntReport.Skipped]
+      violations:[HuntReport.Violation] unsavedFailures:UInt64 knownPanicRuns:UInt64
+      lostProcesses:Int firstRefusal:String? coverage:HuntReport.Coverage continuedRuns:UInt64
+      safetyRuns:UInt64 smallRuns:UInt64 replicasOfSmallRuns:Int? auditedRuns:UInt64 cpuUs:UInt64?
+      isInterrupted:Bool casesOfOnlySafety:[String] gaps:[Requirement] ignoredFacts:String?
+      taskPauseRuns:UInt64 spinPlaces:[String] lacks:[String] progress:ProgressBound?
+      childFailure:RuntimeFailure?
+    struct MonitorResult verdict:Verdict violation:Violation? obligation:String?
+      pendingSince:UInt64?
     """
 
   static let layout12 = """

@@ -17,10 +17,13 @@ struct RecordFormat: Sendable {
   /// Moves the fields that have another name or place today.
   var upgrade: @Sendable (_ type: Substring, _ fields: inout [String: Value]) -> Void = { _, _ in }
 
-  static let current = 15
+  static let current = 16
 
   /// The formats of earlier releases, the latest first.
   static let released = [
+    RecordFormat(
+      number: 15, version: "0.3.0", differences: layout15,
+      lacks: "which patterns never matched"),
     RecordFormat(
       number: 12, version: "0.2.0", differences: layout12,
       lacks: "whether only safety was checked, or the setup and the parts of a run"),

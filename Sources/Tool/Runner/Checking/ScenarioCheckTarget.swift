@@ -251,6 +251,7 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     }
     for expectation in check.expectations {
       switch expectation.content {
+      case .absence: continue  // A search has no roles.
       case .verdict(let verdicts, let steps):
         guard
           let index = record.properties.firstIndex(where: { $0.name == expectation.subject })

@@ -39,22 +39,29 @@ extension FaultGenerator {
   var stabilisation: Ticks { edited.liveness?.after ?? edited.gst }
 
   private func refusalOfFaultyNodes(_ fault: Fault) -> Refusal? {
-    guard fault.stopsForGood || !fault.behaviours.isEmpty,
-      let allowed = edited.allowances.first(where: {
-        fault.nodes.contains(where: $0.group.nodes.contains)
-      })
+    guard fault.stopsForGood || !fault.behaviours.isEmpty else { return nil }
+    let roles = edited.allowances
+    guard let group = roles.first(where: { fault.nodes.contains(where: $0.nodes.contains) })?.group
     else { return nil }
     var trial = edited
     trial.add(fault)
-    let (byzantine, dead) = trial.faultyNodes(in: allowed)
-    let group = allowed.group
-    if (byzantine, dead) == edited.faultyNodes(in: allowed) { return nil }
-    if let excess = allowed.excess(byzantine: byzantine, dead: dead).first { return excess.refusal }
+    var faultyCount = 0
+    var hasChanged = false
+    for allowed in roles where allowed.group == group {
+      let (byzantine, dead) = trial.faultyNodes(in: allowed)
+      faultyCount += byzantine.count + dead.count
+      if (byzantine, dead) == edited.faultyNodes(in: allowed) { continue }
+      hasChanged = true
+      if let excess = allowed.excess(byzantine: byzantine, dead: dead).first {
+        return excess.refusal
+      }
+    }
+    guard hasChanged else { return nil }
     if fault.stopsForGood, edited.operatorRules.contains(where: { $0.member != nil }) {
       return Refusal("dead \(group.plural)", "the operator changes the members")
     }
     let needsOne = demandsProgress || [.replicas, .clients].contains(group.role)
-    return needsOne && byzantine.count + dead.count == group.count
+    return needsOne && faultyCount == group.count
       ? Refusal("faults of all \(group.plural)", "each role needs a correct node") : nil
   }
 

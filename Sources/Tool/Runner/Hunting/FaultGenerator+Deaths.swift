@@ -6,10 +6,13 @@ extension FaultGenerator {
   mutating func addDeaths() {
     edited.healAllSurvivors()
     var time = drawTime()
-    for (index, allowed) in edited.allowances.enumerated() where index == 0 || chance(.frequent) {
+    let roles = edited.allowances
+    let ofServers = roles.count { $0.group.role == .replicas }
+    let first = ofServers > 1 ? below(ofServers) : 0
+    for (index, allowed) in roles.enumerated() where index == first || chance(.frequent) {
       let (byzantine, dead) = edited.faultyNodes(in: allowed)
       var alive = Array(
-        allowed.group.nodes.subtracting(byzantine.union(dead).union(edited.revivedNodes)))
+        allowed.nodes.subtracting(byzantine.union(dead).union(edited.revivedNodes)))
       random.shuffle(&alive)
       // The first leaders are missed most.
       if chance(.occasional) { alive.sort() }

@@ -45,18 +45,19 @@ struct FaultGenerator {
     self.drawnFields = drawnFields
     self.random = random
     servers = Array(scenario.serverNodes)
-    if let allowed = scenario.replicaAllowance { chooseAttackers(within: allowed) }
+    for allowed in scenario.replicaAllowances { chooseAttackers(within: allowed) }
   }
 
   private mutating func chooseAttackers(within allowed: FaultAllowance) {
     let (own, dead) = scenario.faultyNodes(in: allowed)
     // The scenario may have more than the model allows. Those get no further behaviour.
-    for node in own where allowed.byzantine.admits(NodeSet(byzantine + [node])) {
+    for node in own
+    where allowed.byzantine.admits(NodeSet(byzantine + [node]).intersection(allowed.nodes)) {
       byzantine.append(node)
     }
     let voters = scenario.sizeModel.voters(
       replicas: scenario.cluster.replicas, faults: scenario.cluster.faults)
-    var others = servers.prefix(voters).filter { !own.contains($0) && !dead.contains($0) }
+    var others = servers.prefix(voters).filter(allowed.nodes.subtracting(own.union(dead)).contains)
     random.shuffle(&others)
     // The first leader is the most dangerous Byzantine node.
     if chance(.frequent) { others.sort() }

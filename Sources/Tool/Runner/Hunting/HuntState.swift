@@ -50,6 +50,9 @@ package struct HuntState: Canonical {
     report.casesOfOnlySafety = zip(cases, accounts).filter { hunted, account in
       account.checksOnlySafety { hunted.demand(of: $0).isProgress }
     }.map(\.0.scenarioCase.name)
+    report.excusedFaults =
+      cases.filter { !report.casesOfOnlySafety.contains($0.scenarioCase.name) }
+      .flatMap(\.scenarioCase.scenario.allowances).flatMap(\.excusedFaults).withoutDuplicates
     report.gaps = gaps(in: cases)
   }
 
@@ -58,9 +61,12 @@ package struct HuntState: Canonical {
     let hasCases = report.coverage.all(.case).count > 1
     let explained = doubts.map(\.subject) + undecided
     let all = zip(cases, accounts).flatMap { hunted, account in
-      hunted.gaps(in: account, afterKnownPanics: report.knownPanicRuns > 0)
-        .filter { !explained.contains($0.subject) }
-        .map { hasCases ? $0.inCase(hunted.scenarioCase.name) : $0 }
+      hunted.gaps(
+        in: account, afterKnownPanics: report.knownPanicRuns > 0,
+        hasFoundBug: !report.unaccepted.isEmpty
+      )
+      .filter { !explained.contains($0.subject) }
+      .map { hasCases ? $0.inCase(hunted.scenarioCase.name) : $0 }
     }
     let open = undecided.map {
       Requirement(
@@ -149,6 +155,11 @@ package struct HuntState: Canonical {
     undecided += run.undecided.filter { !undecided.contains($0) }
     report.coverage.add(.progress, run.undemanded, areReached: false)
     guard let record = run.record else { return }
+    accounts[index].countFaults(of: record, within: hunted.scenarioCase.scenario.duration)
+    for gap in run.lostFacts where !hunted.scenarioCase.scenario.mayStayOpen(gap.subject) {
+      doubt(gap)
+      report.coverage.add(.property, [gap.subject], areReached: true)
+    }
     doubt(record.standstill.map { Requirement("the run", uncheckedBecause: $0) })
     report.ignoredFacts = report.ignoredFacts ?? record.measured.ignoredFactsText
     report.lacks = Measurements.merge(lacks: report.lacks, record.lacks)

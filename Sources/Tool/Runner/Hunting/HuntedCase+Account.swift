@@ -1,5 +1,6 @@
 import NocturneKit
 import NocturneOutcomes
+import NocturneSimulation
 
 // The evidence that a hunt needs for a case, and what a run adds to it.
 extension HuntedCase {
@@ -22,10 +23,35 @@ extension HuntedCase {
 
   func demand(of property: String) -> ProgressDemand { demands[property] ?? .none }
 
+  /// Chooses the event that shows best that the system works, and says it in words.
+  func findSignOfService() -> (sign: SignOfService, text: String)? {
+    let scenario = scenarioCase.scenario
+    if scenario.awaitsAnswers { return (.success, "the first success") }
+    func sign(of names: [String]) -> (sign: SignOfService, text: String)? {
+      let labels = schema.emittedFacts.indices.filter { names.contains(schema.emittedFacts[$0]) }
+      let words = labels.map { "'\(schema.emittedFacts[$0])'" }.joined(separator: " or ")
+      return labels.isEmpty ? nil : (.fact(labels.map { UInt8($0) }), "the first " + words)
+    }
+    let mustHold = scenario.properties.filter { name in
+      !scenario.mayStayOpen(name) && !scenario.allows(.violated, for: name)
+        && !scenario.allows(.presumablyViolated, for: name)
+    }
+    let connects = profile.sightings.contains {
+      $0.kind == .connection && scenario.demands.requires($0)
+    }
+    if let awaited = sign(of: mustHold.flatMap { demand(of: $0).awaitedFacts }) { return awaited }
+    return connects
+      ? (.connection, "the first connection of a client")
+      : sign(of: scenario.roles.compactMap(\.value.awaitedFact))
+  }
+
   /// - Parameter afterKnownPanics: Whether a known panic may have kept runs from checking anything.
-  func gaps(in account: CaseAccount, afterKnownPanics: Bool) -> [Requirement] {
+  /// - Parameter hasFoundBug: Whether the hunt has failed, and so may have ended before any fault.
+  func gaps(in account: CaseAccount, afterKnownPanics: Bool, hasFoundBug: Bool) -> [Requirement] {
     let scenario = scenarioCase.scenario
     var demands = scenario.demandsOnHunt
+    demands.requiresAnyFault = scenario.requiresCoverage && !hasFoundBug
+    demands.signOfService = service?.text
     // `--spec` takes every module of a system, and a scenario need not reach them all.
     if !specs.contains(where: account.exercised.contains) {
       demands.properties += specs.filter { !scenario.mayStayOpen($0) }

@@ -5,10 +5,25 @@ import NocturneSimulation
 
 // The simulator decides progress. A hunt only chooses whether a run has a liveness phase.
 extension HuntedCase {
-  /// Whether the hunt adds `RequestsAnswered` to a run. With an attacker, it would be vacuous.
+  /// Whether the hunt adds `RequestsAnswered` to a run.
   func awaitsAnswers(in scenario: Scenario) -> Bool {
-    demandsAnswers && scenario.byzantineNodes.isEmpty
+    demandsAnswers && !scenario.excusesProgress
       && schema.isPropertyApplicable(RequestWaits.property, scenario.parameters, scenario.cluster)
+  }
+
+  /// Leaves out the formulas of progress, if the added faults are among those beside which the
+  /// system claims only safety. One that names `crashed` says itself what it expects then.
+  func excusingProgress(in scenario: Scenario, addedTo written: Scenario) -> Scenario {
+    guard scenario.excusesProgress, !written.excusesProgress else { return scenario }
+    return keeping(in: scenario) { !$0.isLiveness || $0.namesCrashed }
+  }
+
+  /// Returns the scenario with only those of its properties whose demands pass a test.
+  func keeping(in scenario: Scenario, where isKept: (ProgressDemand) -> Bool) -> Scenario {
+    var edited = scenario
+    edited.chosenProperties = scenario.properties.filter { isKept(demand(of: $0)) }
+    edited.asksForCoverage = false
+    return (try? edited.validated()) ?? scenario
   }
 
   /// Makes a run that demands progress.

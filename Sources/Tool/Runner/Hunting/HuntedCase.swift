@@ -28,6 +28,8 @@ struct HuntedCase: Sendable {
   let demandsAnswers: Bool
   /// Whether it adds the property of signatures to each run whose attacker changes messages.
   private let watchesSignatures: Bool
+  /// The event that some fault must follow; nil if the case has none.
+  private(set) var service: (sign: SignOfService, text: String)?
   let scenarioCase: ScenarioCase
   let schema: SystemSchema
   /// The faults that the scenario lists, before the hunt adds its own.
@@ -115,6 +117,7 @@ struct HuntedCase: Sendable {
       trappedRun = trap ?? Run(strategy: .seeds, failures: [.trap(in: nil)])
       return
     }
+    service = findSignOfService()
     chooseRecipes(of: wanted)
     skipped += untriedChanges + untriedSettings
     self.specs = self.specs.filter { !leftOut.contains($0) }
@@ -212,6 +215,13 @@ struct HuntedCase: Sendable {
     {
       untried.append(Named("a time in which all writes fail", "the store needs a 'delay'"))
     }
+    let dropped = [RequestWaits.property, SignaturesVerified.property].filter {
+      schema.tuning.lemmas.contains($0) && !scenario.properties.contains($0)
+    }
+    if scenario.chosenProperties != nil, !dropped.isEmpty {
+      let checks = "the default check of " + dropped.joined(separator: " and ")
+      untried.append(Named(checks, "the scenario lists its 'properties'"))
+    }
     if keepsParameters, !schema.tuning.ranges.isEmpty {
       untried.append(Named("other parameters", "the scenario limits the bandwidth"))
     }
@@ -245,6 +255,8 @@ struct HuntedCase: Sendable {
     } catch {
       return Run(strategy: strategy, refusal: error.message, work: profile.eventCount)
     }
+    let drawn = scenario.properties
+    scenario = excusingProgress(in: scenario, addedTo: written)
     // It comes last, because the parameters of the run decide which properties apply.
     if demandsProgress, awaitsAnswers(in: scenario) { scenario.alsoCheck(RequestWaits.property) }
     if watchesSignatures, scenario.changesMessages {
@@ -263,13 +275,15 @@ struct HuntedCase: Sendable {
     func simulate(_ scenario: Scenario) -> Run {
       var request = executor.request(for: scenario, seed: order.seed)
       request.maxEventsInDuration = maxEvents
+      request.signOfService = service?.sign ?? .success
       let run = Run(of: scenario, request, strategy, executor.part("part \(works.count)"))
       works.append(run.work)
       return run
     }
     var run =
       demandsProgress
-      ? runWithProgress(scenario, order.recipe, simulate: simulate) : simulate(onlySafety(scenario))
+      ? runWithProgress(scenario, order.recipe, simulate: simulate)
+      : simulate(keeping(in: scenario) { !$0.isLiveness })  // It then ends with its duration.
     if !demandsProgress { run.failures.removeAll { $0.verdict == .presumablyViolated } }
     if mustEnd, !run.hasNewSymptom, !run.endsAtKnownPanic, let record = run.record,
       record.ending.limit != nil, record.events < maxEvents
@@ -277,7 +291,7 @@ struct HuntedCase: Sendable {
       run.undecided = due
     }
     run.demandsProgress = demandsProgress
-    run.compare(with: written, checking: scenario.properties, in: world)
+    run.compare(with: written, checking: drawn, in: world)
     run.untried = untried
     run.work = works.reduce(0, +)
     return run
@@ -292,14 +306,6 @@ struct HuntedCase: Sendable {
   private func eventLimit(of order: RunOrder, _ profile: RunProfile) -> UInt64 {
     guard demandsProgress(order.recipe) else { return max(1_500, profile.eventCount * 3) }
     return max(schema.hello.isEmpty ? 50_000 : 10_000, profile.eventCount * 10)
-  }
-
-  /// Without progress to wait for, a run ends with its duration.
-  private func onlySafety(_ scenario: Scenario) -> Scenario {
-    var edited = scenario
-    edited.chosenProperties = scenario.properties.filter { demands[$0]?.isLiveness != true }
-    edited.asksForCoverage = false
-    return (try? edited.validated()) ?? scenario
   }
 
   /// - Parameter subject: Names its runs after a trap.

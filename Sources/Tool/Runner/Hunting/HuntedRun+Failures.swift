@@ -65,6 +65,7 @@ extension HuntedRun {
     if !hasNewSymptom, !endsAtKnownPanic, let record, record.progress?.isMet == false {
       undecided = record.properties.filter {
         $0.result.verdict == .inconclusive && $0.result != .lacksLivenessPhase
+          && $0.result.doubt == nil
       }.map(\.name)
     }
     // Unanswered requests are a part of the stall of a user's property.

@@ -70,9 +70,21 @@ struct HuntedRun: Sendable {
     omitted = (written.properties + (world?.leftOut ?? [])).filter { !checked.contains($0) }
     isSmall = world != nil
     ownFaults = written.faultItems
-    if written.liveness == nil, scenario?.liveness != nil, let load = record?.load {
-      // The later answers have come without the scenario's faults.
-      record?.hasAnswer = load.hasAnswer
+    guard written.liveness == nil, let scenario, scenario.liveness != nil, var own = record else {
+      return
+    }
+    // The later answers have come without the scenario's faults.
+    own.hasAnswer = own.load.hasAnswer
+    own.sightings =
+      own.sightings.filter { $0.kind != .success }
+      + scenario.sightings(ofKinds: own.firstSuccesses, until: scenario.duration)
+    record = own
+  }
+
+  /// One for each property that has no verdict, because the run may have lost a fact.
+  var lostFacts: [Requirement] {
+    (record?.properties ?? []).compactMap { property in
+      property.result.doubt.map { Requirement(property.name, uncheckedBecause: $0) }
     }
   }
 

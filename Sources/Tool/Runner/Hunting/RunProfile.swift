@@ -28,6 +28,7 @@ struct RunProfile: Sendable {
   private(set) var writes: [Event] = []
   /// The rare facts, and the types of message that few servers send in a round.
   private(set) var leaderEvents: [Event] = []
+  let sightings: [Sighting]
 
   private static let sampleSize = 2_000
   private static let bulkSize: Int = 100
@@ -43,6 +44,7 @@ struct RunProfile: Sendable {
 
   init(_ outcome: RunOutcome?, _ scenario: Scenario, _ schema: SystemSchema) {
     let record = outcome?.record ?? RunRecord(seed: 0)
+    sightings = record.sightings
     let work = Self.withoutPolling(Self.withoutBulkWrites(outcome?.captured ?? []))
     let trace = work.prefix(Self.sampleSize)
     eventCount = record.events

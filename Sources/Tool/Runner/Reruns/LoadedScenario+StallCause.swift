@@ -2,6 +2,7 @@ import NocturneHost
 import NocturneKit
 import NocturneOutcomes
 import NocturneReporting
+import NocturneSimulation
 
 extension LoadedScenario {
   /// A stuck node may poll for ever, so a repeated run needs a limit.
@@ -43,23 +44,49 @@ extension LoadedScenario {
       return "On reliable links this run makes progress, so the stall needs a lost message. "
         + FaultScope.reliableLinksHint
     }
-    guard !scenario.nodesThatMayStop.isEmpty, passingRun("alive", { $0.removeDeaths() }) != nil,
+    if !scenario.nodesThatMayStop.isEmpty || scenario.liveness?.includesSurvivors == false,
+      passingRun("alive", { $0.removeDeaths() }) != nil,
       let dead = changedRun("dead", { $0.settle = 1 })?.stoppedNodes,
-      let group = scenario.groups.first(where: { dead.contains(where: $0.nodes.contains) })
+      let advice = scenario.adviceOnStall(of: property, demand, besideDead: dead)
+    {
+      return advice
+    }
+    let attackers = scenario.faultPlan.byzantine
+    guard property == RequestWaits.property,
+      let role = scenario.allowances.first(where: { attackers.contains(where: $0.nodes.contains) })
     else { return nil }
-    let names = dead.prefix(4).map(scenario.name).joined(separator: " and ")
-    let excuse = group.role == .clients ? "abandoned(request: r)" : "crashed(node: r)"
-    let hasExcuse = group.role == .clients ? demand.namesAbandoned : demand.namesCrashed
-    let field =
-      switch group.role {
-      case .replicas: "replicas: {dead: 0}"
-      case .clients: "clients: {dead: 0}"
-      default: "others: {\(group.plural): {dead: 0}}"
-      }
+    let field = role.field(with: "progress: {byzantine: 0}")
+    return "The fault model demands progress beside Byzantine \(role.plural). If the system is "
+      + "then only meant to be safe, write 'assumes: {\(field)}'."
+  }
+}
+
+extension Scenario {
+  /// Advises on a stall that is gone if every node lives and is healed; nil if all are anyway.
+  ///
+  /// - Parameter stopped: The nodes that have stopped for good.
+  fileprivate func adviceOnStall(
+    of property: String, _ demand: ProgressDemand, besideDead stopped: NodeSet
+  ) -> String? {
+    let correct = serverNodes.subtracting(faultPlan.byzantine)
+    let dead = stopped.isEmpty ? correct.subtracting(liveness?.core ?? correct) : stopped
+    guard let role = allowances.first(where: { dead.contains(where: $0.nodes.contains) }) else {
+      return nil
+    }
+    let names = dead.prefix(4).map(name).joined(separator: " and ")
+    let isClient = role.group.role == .clients
+    let excuse = isClient ? "abandoned(request: r)" : "crashed(node: r)"
+    let hasExcuse = isClient ? demand.namesAbandoned : demand.namesCrashed
+    let cause =
+      stopped.isEmpty
+      ? "This run makes progress if the liveness phase heals \(names) too. "
+      : "This run makes progress without the death of \(names). "
+    let safe =
+      "If the system is only meant to be safe beside dead \(role.plural), write "
+      + "'assumes: {\(role.field(with: "progress: {dead: 0}"))}'. "
     let hint = "If the stall is no bug, a formula can excuse it by '\(excuse)'. "
-    return "This run makes progress without the death of \(names). "
-      + (hasExcuse ? "" : hint)
-      + "If no \(group.singular) may die, write 'assumes: {\(field)}'."
+    return cause + (property == RequestWaits.property ? safe : hasExcuse ? "" : hint)
+      + "If no \(role.group.singular) may die, write 'assumes: {\(role.field(with: "dead: 0"))}'."
   }
 }
 

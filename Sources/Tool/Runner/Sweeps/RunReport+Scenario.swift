@@ -19,6 +19,7 @@ extension CaseAggregator {
         expectations.properties.append((expectation.subject, verdict))
       case .figure(let unit, let bound):
         expectations.figures.append((expectation.subject, unit.rawValue, bound))
+      case .absence: break  // The demands have it.
       }
     }
     if excusesAll {

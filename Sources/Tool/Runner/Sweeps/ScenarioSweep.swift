@@ -96,6 +96,8 @@ package struct ScenarioSweep {
     var aggregator = CaseAggregator(
       scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: options.keepsEverySeed,
       demands: demands, excusesAll: retest?.showsOnlyKnownBugs == true)
+    aggregator.demandsOnAllSeeds = input.demandsOnAllSeeds(
+      beyond: sum.runs, of: scenarioCase.scenario)
     aggregator.totals = sum
     return aggregator.makeReport { input.replayCommand(scenarioCase, seed: $0) }
   }

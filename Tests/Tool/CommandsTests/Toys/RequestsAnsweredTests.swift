@@ -65,8 +65,9 @@ struct RequestsAnsweredTests {
   @Test("A stall is one bug, whatever other formula of progress the scenario has")
   func stalls() throws {
     let rows: [(flaw: Flaw, more: String, property: String)] = [
-      // An error during the faults is no answer.
+      // An error is no success.
       (.breaks(errors: 1), "", "RequestsAnswered"),
+      (.breaks(errors: .max), "", "RequestsAnswered"),
       (.deadlock, "formulas: {Begins: F invoked}", "RequestsAnswered"),
       (.deadlock, served, "Served"),
     ]
@@ -82,12 +83,10 @@ struct RequestsAnsweredTests {
     let cases = "cases: [{name: whole}, {name: safe, set: {properties: [Asked]}}]"
     let rows: [(flaw: Flaw, more: String, setting: String, onlySafety: [String])] = [
       (.none, "", "duration=20 ms", []),
-      // An error is an answer.
-      (.breaks(errors: .max), "", "n=1", []),
       // A list of properties turns the demand off.
       (.deadlock, "properties: [Asked]", "n=1", ["default"]),
-      // A dead node excuses the others.
-      (.none, "crashes: [{node: replica 0, at: 30 ms}]", "n=3", ["default"]),
+      // The fault model allows only one dead node.
+      (.none, "crashes: [{node: replicas 0..1, at: 30 ms}]", "n=3", ["default"]),
       (.none, cut, "clients.load.commands=8", []),
       (.none, cases, "n=1", ["safe"]),
     ]
@@ -95,6 +94,57 @@ struct RequestsAnsweredTests {
       let json = try hunt(.met, Workbench(server(row.flaw), fields + row.more), row.setting)
       #expect(json.texts(at: "onlySafety.*") == row.onlySafety, "\(row)")
     }
+  }
+
+  @Test("A server without a failover fails, unless it claims only to be safe without its primary")
+  func noFailover() throws {
+    let claim = "assumes: {replicas: {progress: {dead: 0}}}"
+    for more in ["", served] {
+      let json = try hunt(.unmet, Workbench(server(.none), fields + more), "n=3")
+      #expect(json.texts(at: "violations.*.needs.*") == ["a dead node"])
+      #expect(!more.isEmpty || json.texts(at: "violations.0.cause").joined().contains(claim))
+      let modest = try Workbench(server(.none), fields + more + claim)
+        .expect(.met, "hunt", "--runs=30", "--strategy=seeds,deaths", "--set=n=3")
+      #expect(modest.texts(at: "noProgressWith.*") == ["dead replicas"])
+      #expect(!modest.texts(at: "unreached.faults.*").contains("crash"))
+    }
+  }
+
+  @Test("Progress is owed exactly if the faulty nodes are within the fault model")
+  func randomFaultyNodes() throws {
+    var seen: Set<String> = []
+    for seed in 0..<TestScale.count(200, quick: 16) {
+      var random = RandomStream(seed: UInt64(seed), name: "faulty", index: 0)
+      func draw() -> Int { Int(random.randomBelow(3)) }
+      let (dead, byzantine) = (draw(), draw() / 2)
+      let (mayDie, mayLie, live) = (1 + draw(), draw(), 1 + draw())
+      // The last replicas die, or stay outside the core.
+      let loss =
+        dead == 0
+        ? ""
+        : draw() == 0
+          ? "liveness: {after: 5 ms, core: replicas 0..\(8 - dead)}"
+          : "\(draw() == 0 ? "pauses" : "crashes"): [{node: replicas \(9 - dead)..8, at: 1 ms}]"
+      let behaviour = draw() == 0 ? "twins" : "silent"
+      let text = """
+        n: 9
+        unsafe: true
+        duration: 100 ms
+        settle: 2
+        requireCoverage: false
+        properties: [RequestsAnswered]
+        assumes: {replicas: {dead: \(mayDie), byzantine: \(mayLie), progress: {dead: \(live)}}}
+        \(byzantine == 0 ? "" : "byzantine: [{nodes: replica 1, behaviours: [\(behaviour)]}]")
+        \(loss)
+        """
+      let isOwed =
+        dead <= mayDie && byzantine <= mayLie && dead + byzantine <= min(max(mayDie, mayLie), live)
+      let report = try ToyService.report(Workbench(server(.mute), text))
+      let verdicts = report.texts(at: "properties.*.verdict")
+      #expect(verdicts == [isOwed ? "presumably-violated" : "vacuous"], "\(text)")
+      seen.formUnion(verdicts)
+    }
+    #expect(seen.count == 2)
   }
 
   @Test("It agrees with a formula on random runs")

@@ -94,7 +94,12 @@ if __name__ == "__main__":
         about="The atomic register of Attiya, Bar-Noy and Dolev",
         fault_model="crash",
         implements=["oneVoteEach"],
-        assumes={"links": "reliable", "timing": "asynchronous", "clients": {"dead": "all"}},
+        assumes={
+            "links": "reliable",
+            "timing": "asynchronous",
+            "replicas": {"progress": {"dead": 0}},  # A client waits for ever if its replica dies.
+            "clients": {"dead": "all"},
+        },
         clients=Register(),
         ask_all=True,
         facts=[Fact("began", "node", "request"), Fact("finished", "node", "request")],
