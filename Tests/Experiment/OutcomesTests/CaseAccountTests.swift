@@ -19,6 +19,7 @@ struct CaseAccountTests {
       ListedFault("a role", kind: ListedFault.alteredBuild, path: "roles", isInjected: isRare()),
     ]
     record.hasAnswer = isRare()
+    record.sightings = ["b", "a", "a"].map { Sighting(.log, $0, path: $0, isSeen: isRare()) }
     record.faults = [
       FaultStatistics(kind: "drop", requested: 1, injected: 1, effective: isRare() ? 1 : 0)
     ]
@@ -34,7 +35,7 @@ struct CaseAccountTests {
     var demands = CaseDemands()
     demands.properties = ["A"]
     demands.requiresFaults = true
-    demands.requiresRoles = true
+    demands.requireRoles()
     demands.requiresAnswer = true
     demands.needs = [("a lost message", ["drop", "partition"])]
     let meets: [(subject: String, by: (RunRecord) -> Bool)] = [
@@ -42,6 +43,8 @@ struct CaseAccountTests {
       ("bug.needs", { $0.faults[0].effective > 0 }), ("completed", \.hasAnswer),
       ("faults.altered", \.listedFaults[1].isInjected),
       ("faults.crash", \.listedFaults[0].isInjected),
+      ("log.a", { $0.sightings[1...].contains(where: \.isSeen) }),
+      ("log.b", \.sightings[0].isSeen),
     ]
     for seed in 1...UInt64(TestScale.count(2_000, quick: 200)) {
       var random = RandomStream(seed: seed, name: "account", index: 0)

@@ -121,7 +121,8 @@ extension Scenario {
     let bound = sizeModel.sizeBound
     let size = bound == sizeModel.defaultResilience ? [] : ["n ≥ \(bound.text)"]
     let parts =
-      ["\(links), \(timing), \(clocks)"] + size + allowances.map(\.text)
+      self.names.declared.trust(parameters) + ["\(links), \(timing), \(clocks)"] + size
+      + allowances.map(\.text)
       + (stores.isEmpty ? [] : [storage])
     return parts.joined(separator: "; ")
   }

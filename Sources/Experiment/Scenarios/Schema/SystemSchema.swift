@@ -66,6 +66,8 @@ public struct SystemSchema: Sendable {
   public var isPropertyApplicable: @Sendable (String, Parameters, ClusterSize) -> Bool = {
     _, _, _ in true
   }
+  /// What the nodes take on trust with these parameters, besides the fault model, as clauses.
+  package var trust: @Sendable (Parameters) -> [String] = { _ in [] }
   /// The facts that a scenario's formulas can refer to; nil if the system declares none.
   public var facts: FactSchema?
   /// The Byzantine behaviours, including unavailable ones.

@@ -55,6 +55,10 @@ extension SystemEntry {
     ]
     schema.faultModel.clients = .init(byzantine: .all, dead: .all, recovers: true)
     schema.faultModel.others = [Named("observers", .init(byzantine: .all))]
+    schema.trust = {
+      $0.count("reads") ?? 0 > 0 && $0.word("trust") == "\(TrustLevel.local)"
+        ? ["no replica forges the answer to a read"] : []
+    }
     schema.tuning.lemmas = ["OneVote", "OneCertificate", "KeepsDecision"]
     schema.stages = [Ledger.readStage]
     schema.parameters = ledgerParameters.map(\.declaration)
