@@ -87,7 +87,7 @@ type Abstracter interface {
 func Set[T any](members ...T) any { return map[string]any{"$set": append([]T{}, members...)} }
 
 // FromScenario is a constant that the scenario decides: "replicas", "correct", "byzantine", "n",
-// "f", "quorum" or "parameters.NAME".
+// "f", "quorum", "stake" or "parameters.NAME". "stake" maps each replica to its weight.
 func FromScenario(name string) any { return map[string]string{"$scenario": name} }
 
 // Mutant reports whether the scenario has chosen this planted bug.

@@ -157,6 +157,19 @@ class DeclarationTests(test_verdicts.NodeTest):
             self.assertIn("Spec:Counter violated", self.text(1, command, *wrong))
         self.assertIn("Small", self.text(1, "run", "n.yaml", "--spec", "--set", "n=4"))
 
+    def test_a_module_gets_the_stake(self):
+        node = """
+    def on_start(self, ctx): ctx.emit("chose", ctx.stake_of([ctx.me]))
+"""
+        (self.folder / "Held.tla").write_text(
+            "---- MODULE Held ----\nCONSTANT Stake\nVARIABLE held\nInit == held = {}\n"
+            "Next == \\E r \\in DOMAIN Stake : held' = held \\cup {Stake[r]}\n====\n"
+        )
+        spec = 'spec=Spec("Held.tla", {"Stake": FromScenario("stake")}, {"held": "chose"})'
+        self.write(node, "n: 2", spec)
+        for stake, exit_code in (("[]", 0), ("[3, 40]", 0), ("[3, 3000000000]", 65)):
+            self.text(exit_code, "run", "n.yaml", "--spec", "--set", f"stake={stake}")
+
     def test_a_mapping_that_fails_is_named_and_repeated(self):
         node = """
     value = 0

@@ -63,7 +63,8 @@ class Tuning(NamedTuple):
 class FromScenario(NamedTuple):
     """A constant of a `Spec` that the scenario decides.
 
-    The name is "replicas", "correct", "byzantine", "n", "f", "quorum" or "parameters.NAME".
+    The name is "replicas", "correct", "byzantine", "n", "f", "quorum", "stake" or
+    "parameters.NAME". "stake" is a function from each replica to its weight.
     """
 
     name: str

@@ -235,7 +235,8 @@ pub fn set<T: Serialize>(members: impl IntoIterator<Item = T>) -> Value {
     json!({ "$set": Vec::from_iter(members) })
 }
 
-/// A constant: `replicas`, `correct`, `byzantine`, `n`, `f`, `quorum` or `parameters.NAME`.
+/// A constant: `replicas`, `correct`, `byzantine`, `n`, `f`, `quorum`, `stake` or
+/// `parameters.NAME`. `stake` maps each replica to its weight.
 pub fn from_scenario(name: &str) -> Value {
     json!({ "$scenario": name })
 }

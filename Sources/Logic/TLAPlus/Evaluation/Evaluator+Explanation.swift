@@ -12,11 +12,17 @@ extension Evaluator {
     var registers: [(index: Int, value: Value)]
     /// If set, `node` is a set that lacks the witness for this name.
     var boundName: String?
+    /// If set, no conjunct is false, but `node` has no value. So the formula may be true.
+    var failure: Failure?
+
+    /// A formula whose effect has no value is further than a false guard, but nearer than a wrong
+    /// effect.
+    fileprivate var rank: Int { failure == nil ? 2 * distance : distance < 4 ? 0 : 7 }
   }
 
   /// Returns nil if the formula is true. Among disjuncts, it blames the one nearest to true.
   ///
-  /// It also evaluates the conjuncts after a false guard. If one has no value, it counts as false.
+  /// It evaluates all conjuncts, and blames one without a value only if none is false.
   ///
   /// - Parameter hints: Restricts the actions and quantifiers.
   func blame(_ formula: Node, _ hints: StepHints = StepHints()) -> Blame? {
@@ -41,7 +47,10 @@ extension Evaluator {
       found?.action = describeAction(node)
       return found
     case .and: return Self.all(node.operands.map { blame($0, hints) })
-    case .or where isAction: return Self.nearest(node.operands.map { blame($0, hints) })
+    case .or where isAction:
+      let parts: [Blame?] = node.operands.map { blame($0, hints) }
+      // Among equally near disjuncts, their order in the module must not decide.
+      return Self.nearest(parts.sorted { sortKey(of: $0) < sortKey(of: $1) })
     case .forAll where !program.registerNames[node.index].isEmpty:
       guard let elements = try? enumerate(node[0]) else { break }
       return elements.lazy.compactMap(blameBody).first
@@ -49,8 +58,10 @@ extension Evaluator {
       if let witness = hints.witness(for: program.registerNames[node.index]) {
         return Self.all([blame(witness, outside: node), blameBody(witness)])
       }
-      guard let elements = try? enumerate(node[0]), !elements.isEmpty else { break }
-      return Self.nearest(elements.map(blameBody))
+      guard let elements = attempt({ () throws(Failed) in try enumerate(node[0]) }) else {
+        return blame(unlisted: node, hints)
+      }
+      if !elements.isEmpty { return Self.nearest(elements.map(blameBody)) }
     case .conditional, .implies:
       guard let isTrue = try? test(node[0]) else { break }
       return isTrue
@@ -65,14 +76,34 @@ extension Evaluator {
       return Blame(distance: 4 * changed.count, node: node, registers: values)
     default: break
     }
-    if (try? test(node)) == true { return nil }
-    return leaf(node, distance: !isAction ? 1 : node.operation == .exists ? 12 : 4)
+    return leaf(node, distance: !isAction ? 1 : node.operation == .exists ? 12 : 4) {
+      () throws(Failed) in try test(node)
+    }
+  }
+
+  /// Blames an `\E` whose set has just failed to be listed. Its name stays without a value.
+  private func blame(unlisted quantifier: Node, _ hints: StepHints) -> Blame? {
+    let reason: Failure = failure
+    let found: Blame? = try? binding(quantifier.index, to: .unset) { blame(quantifier[1], hints) }
+    guard var found else {
+      return isKnownNotEmpty(quantifier[0])
+        ? nil : Blame(distance: 1, node: quantifier[0], registers: [], failure: reason)
+    }
+    if found.failure != nil, found.registers.contains(where: { $0.index == quantifier.index }) {
+      found.failure = reason
+    }
+    return found
+  }
+
+  private func sortKey(of blame: Blame?) -> (String, String) {
+    (blame?.action ?? "", blame.map { program.text(at: program[$0.node].span) } ?? "")
   }
 
   /// Returns nil if a witness is in the set of its quantifier.
   private func blame(_ witness: Value, outside quantifier: Node) -> Blame? {
-    if (try? contains(quantifier[0], witness)) == true { return nil }
-    var blame = leaf(quantifier[0], distance: 1)
+    let set: Node = quantifier[0]
+    guard var blame = leaf(set, distance: 1, { () throws(Failed) in try contains(set, witness) })
+    else { return nil }
     blame.registers.append((quantifier.index, witness))
     blame.boundName = program.registerNames[quantifier.index]
     var body = quantifier[1].uncached
@@ -94,21 +125,53 @@ extension Evaluator {
     }
   }
 
-  private func leaf(_ node: Node, distance: Int) -> Blame {
+  private func leaf(_ node: Node, distance: Int, _ isTrue: () throws(Failed) -> Bool) -> Blame? {
+    let result: Bool? = attempt(isTrue)
+    if result == true { return nil }
     let values = program[node].reads.map { (Int($0), registers[Int($0)]) }
-    return Blame(distance: distance, node: node, registers: values)
+    return Blame(
+      distance: distance, node: node, registers: values, failure: result == nil ? failure : nil)
   }
 
   private static func all(_ parts: [Blame?]) -> Blame? {
     let failed = parts.compactMap { $0 }
-    guard var first = failed.first else { return nil }
+    guard var first = failed.first(where: { $0.failure == nil }) ?? failed.first else { return nil }
     first.distance = failed.reduce(0) { min($0 + $1.distance, 1 << 30) }
     first.action = failed.lazy.compactMap(\.action).first
     return first
   }
 
   private static func nearest(_ parts: [Blame?]) -> Blame? {
-    parts.contains { $0 == nil } ? nil : parts.compactMap { $0 }.min { $0.distance < $1.distance }
+    parts.contains { $0 == nil } ? nil : parts.compactMap { $0 }.min { $0.rank < $1.rank }
+  }
+
+  /// Returns nil if the evaluation fails. The evaluator can then go on with another formula.
+  func attempt<Result>(_ body: () throws(Failed) -> Result) -> Result? {
+    let mark: Int = scratch.count
+    do { return try body() } catch {
+      scratch.count = mark
+      incomparable.0 = .unset
+      return nil
+    }
+  }
+
+  /// Whether a set, which may be infinite, surely has an element.
+  func isKnownNotEmpty(_ set: Node) -> Bool {
+    let node: Node = set.uncached
+    switch node.operation {
+    case .naturals, .integers, .strings, .anything, .sequences, .powerSet: return true
+    case .functionSet: return isKnownNotEmpty(node[1])
+    case .recordSet: return node.operands.allSatisfy(isKnownNotEmpty)
+    case .union: return node.operands.contains(where: isKnownNotEmpty)
+    case .range:
+      return attempt { () throws(Failed) in try integer(node[0]) <= integer(node[1]) } ?? false
+    default:
+      // Small numbers decide it for a set such as `Nat \ {0}`.
+      return attempt { () throws(Failed) in try enumerate(set).count > 0 }
+        ?? (0...64).contains { number in
+          attempt { () throws(Failed) in try contains(set, Value(small: number)) } == true
+        }
+    }
   }
 
   /// The named registers of a false conjunct, with their values.

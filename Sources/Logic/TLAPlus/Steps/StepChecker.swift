@@ -55,7 +55,7 @@ struct StepHints {
 
 /// Checks given states and steps against a specification. One thread may use it at a time.
 ///
-/// Every method throws if an expression has no value.
+/// Every method throws if an expression that decides its result has no value.
 package final class StepChecker {
   package let specification: Specification
   private let evaluator: Evaluator
@@ -168,6 +168,9 @@ package final class StepChecker {
 
   /// Checks a step against the next-state relation.
   ///
+  /// The order of the disjuncts does not matter. If none is true, the nearest one gives the
+  /// mismatch, or the error if it cannot be evaluated.
+  ///
   /// - Parameters:
   ///   - state: The state before the step.
   ///   - next: The state after the step.
@@ -185,8 +188,8 @@ package final class StepChecker {
       evaluator.load(state.words.span)
       evaluator.load(next.words.span, primed: true)
       var matched = 0
-      if try holds(try relation(for: hints), hints, &matched) { return .action(matched) }
-      var mismatch = mismatch(try behaviour().next, hints, named: action ?? "Next")
+      if holds(try relation(for: hints), hints, &matched) { return .action(matched) }
+      var mismatch = try mismatch(try behaviour().next, hints, named: action ?? "Next")
       mismatch.changes = evaluator.changes(from: state.words, to: next.words)
       return .mismatch(mismatch)
     }
@@ -198,7 +201,7 @@ package final class StepChecker {
       evaluator.load(state.words.span)
       for property in specification.properties {
         for invariant in property.invariants where !(try evaluator.test(invariant)) {
-          var mismatch = mismatch(invariant.node, StepHints(), named: property.name)
+          var mismatch = try mismatch(invariant.node, StepHints(), named: property.name)
           mismatch.nearest = property.name
           return mismatch
         }
@@ -217,8 +220,16 @@ package final class StepChecker {
     throw evaluator.fail("the configuration names no specification", .configuration)
   }
 
-  private func mismatch(_ node: Node, _ hints: StepHints, named name: String) -> StepMismatch {
+  private func mismatch(_ node: Node, _ hints: StepHints, named name: String) throws(Failed)
+    -> StepMismatch
+  {
     let blame = evaluator.blame(node, hints)
+    if let failure = blame?.failure {
+      evaluator.failure = failure
+      throw Failed()
+    }
+    // Witnesses do not reach into a CASE, so a formula that is true with them can still fail.
+    if blame == nil { _ = try evaluator.test(node) }
     let program = specification.program
     let span = program[blame?.node ?? node].span
     return StepMismatch(
@@ -269,34 +280,32 @@ package final class StepChecker {
     }
   }
 
-  private func holds(_ relation: Relation, _ hints: StepHints, _ action: inout Int) throws(Failed)
-    -> Bool
-  {
+  /// Whether the relation is surely true. A part without a value leaves that to the others.
+  private func holds(_ relation: Relation, _ hints: StepHints, _ action: inout Int) -> Bool {
+    func test(_ node: Node) -> Bool? {
+      evaluator.attempt { () throws(Failed) in try evaluator.test(node) }
+    }
     switch relation {
-    case .formula(let node): return try evaluator.test(node)
+    case .formula(let node): return test(node) == true
     case .action(let index, let body):
       action = index
-      return try holds(body, hints, &action)
-    case .and(let parts):
-      for part in parts where !(try holds(part, hints, &action)) { return false }
-      return true
-    case .or(let parts):
-      for part in parts where try holds(part, hints, &action) { return true }
-      return false
+      return holds(body, hints, &action)
+    case .and(let parts): return parts.allSatisfy { holds($0, hints, &action) }
+    case .or(let parts): return parts.contains { holds($0, hints, &action) }
     case .conditional(let condition, let then, let other):
-      guard let branch = try evaluator.test(condition) ? then : other else { return false }
-      return try holds(branch, hints, &action)
+      guard let isTrue = test(condition), let branch = isTrue ? then : other else { return false }
+      return holds(branch, hints, &action)
     case .exists(let node, let name, let body):
-      func holdsFor(_ element: Value) throws(Failed) -> Bool {
-        try evaluator.binding(node.index, to: element) { () throws(Failed) in
-          try holds(body, hints, &action)
-        }
+      func holdsFor(_ element: Value) -> Bool {
+        (try? evaluator.binding(node.index, to: element) { holds(body, hints, &action) }) == true
       }
       if let witness = hints.witness(for: name) {
-        return try evaluator.contains(node[0], witness) ? holdsFor(witness) : false
+        return evaluator.attempt { () throws(Failed) in try evaluator.contains(node[0], witness) }
+          == true && holdsFor(witness)
       }
-      for element in try evaluator.enumerate(node[0]) where try holdsFor(element) { return true }
-      return false
+      // If the set cannot be listed, the body may still be true without reading the name.
+      return evaluator.attempt { () throws(Failed) in try evaluator.enumerate(node[0]) }?
+        .contains(where: holdsFor) ?? (holdsFor(.unset) && evaluator.isKnownNotEmpty(node[0]))
     }
   }
 }

@@ -27,6 +27,10 @@ struct ExternalMapping: SpecMapping {
   {
     let scenario = cluster.scenario
     let replicas = cluster.scenario.serverNodes
+    let isAboutStake: Bool = ["f", "quorum", "stake"].contains(word)
+    if isAboutStake, scenario.cluster.totalStake > Int32.max {
+      throw SpecRefusal("the total stake does not fit the 32 bits of an integer in TLA+")
+    }
     switch word {
     case "replicas": return .nodes(replicas)
     case "correct": return .nodes(replicas.subtracting(cluster.byzantine))
@@ -34,6 +38,7 @@ struct ExternalMapping: SpecMapping {
     case "n": return .int(scenario.cluster.replicas)
     case "f": return .int(scenario.cluster.faults)
     case "quorum": return .int(scenario.cluster.quorum)
+    case "stake": return .perNode(replicas) { .int(scenario.cluster.stake.weight(of: $0)) }
     default: break
     }
     switch scenario.parameters[String(word.drop { $0 != "." }.dropFirst())] {

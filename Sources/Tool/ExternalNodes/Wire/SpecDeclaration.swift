@@ -17,7 +17,7 @@ struct SpecDeclaration: Sendable {
     case state(initial: TLAValue)
   }
 
-  static let scenarioWords = ["replicas", "correct", "byzantine", "n", "f", "quorum"]
+  static let scenarioWords = ["replicas", "correct", "byzantine", "n", "f", "quorum", "stake"]
 
   /// The bound module, and then those that it may extend or instantiate.
   let modules: [SourceText]
