@@ -41,6 +41,7 @@ package struct SpecCheck: Sendable {
   package init(
     _ specification: Specification, _ options: SearchOptions, walks: RandomWalks? = nil
   ) throws(SpecCheckError) {
+    precondition(walks != nil || !specification.takesSamples, "a search of samples proves nothing")
     var options = options
     options.checksDeadlock = specification.checksDeadlock
     options.stopsAtViolation = true

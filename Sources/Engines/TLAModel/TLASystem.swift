@@ -42,6 +42,7 @@ package struct TLASystem: TransitionSystem {
   let firstFailure = FailureRecord()
   /// A state that counts as an evaluation error, so that a search finds the path to it.
   var target: [UInt32]?
+  private var walk: Int = 0
   private var box: EvaluatorBox?
   private var successor: [UInt32]
 
@@ -114,7 +115,12 @@ package struct TLASystem: TransitionSystem {
 
   // MARK: Steps
 
+  package mutating func beginWalk(_ number: Int) { walk = number }
+
+  package var hasSampled: Bool { box?.evaluator.hasSampled == true }
+
   package mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
+    evaluator.walk = walk
     appendSuccessors(of: Span(), to: &buffer)
   }
 

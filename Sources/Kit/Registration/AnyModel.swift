@@ -33,6 +33,9 @@ struct AnyModel: CompiledModel {
 
   var compound: Self? { model.compound.map { Self($0) } }
   var hasFailed: Bool { model.hasFailed }
+  var hasSampled: Bool { model.hasSampled }
+
+  mutating func beginWalk(_ number: Int) { model.beginWalk(number) }
 
   mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
     model.appendInitialStates(to: &buffer)

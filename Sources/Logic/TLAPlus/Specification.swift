@@ -42,8 +42,13 @@ package struct Specification: @unchecked Sendable {
   package var hasView: Bool { view != nil }
   /// Whether the formulas use `TLCSet`, so that the order of evaluations matters.
   package var setsRegisters: Bool { program.setsRegisters }
-  /// The number of words in a state: one for each variable, and perhaps one for the search.
-  package var width: Int { program.variables.count + (hasSearchWord ? 1 : 0) }
+  /// Whether the formulas take samples, so that only random walks may use them.
+  package var takesSamples: Bool { program.saltRegister != nil }
+  /// The number of words in a state: one for each variable, and perhaps one for the samples of its
+  /// step and one for the search.
+  package var width: Int {
+    program.variables.count + (takesSamples ? 1 : 0) + (hasSearchWord ? 1 : 0)
+  }
   /// Whether a state's last word holds its level, and whether it is outside the constraints. That
   /// word is no part of the state's identity.
   package var hasSearchWord: Bool { program.depthRegister != nil || setsRegisters }
@@ -73,11 +78,15 @@ package struct Specification: @unchecked Sendable {
   ///   - configuration: What to check.
   ///   - constants: Values that replace those of the configuration.
   ///   - limits: The bounds on each evaluation.
+  ///   - sampleSeed: For random walks, the seed from which `RandomSubset` takes its samples.
   package init(
     _ modules: ModuleSet, _ configuration: Configuration,
-    constants: [(name: String, value: TLAValue)] = [], limits: EvaluationLimits = EvaluationLimits()
+    constants: [(name: String, value: TLAValue)] = [],
+    limits: EvaluationLimits = EvaluationLimits(),
+    sampleSeed: UInt64? = nil
   ) throws(SpecError) {
     let compiler = Compiler(modules, configuration, limits)
+    compiler.program.sampleSeed = sampleSeed
     let root = try compiler.loadRoot(configuration, constants: constants)
     program = compiler.program
     checksDeadlock = configuration.checksDeadlock

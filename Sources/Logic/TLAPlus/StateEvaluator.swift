@@ -10,6 +10,11 @@ package final class StateEvaluator {
   private let evaluator: Evaluator
   private let permuter: Permuter?
   private let depthRegister: Int32?
+  private let saltRegister: Int?
+  /// The number of the random walk. It decides the samples of the initial states.
+  package var walk: Int = 0
+  /// The word of the solutions that decides the samples of their own steps.
+  private var nextSalt: Value?
   private var stride: Int { evaluator.variableCount &+ 3 }
   /// The search word of the solutions; see ``Specification/hasSearchWord``.
   private var searchWord: UInt32?
@@ -22,6 +27,7 @@ package final class StateEvaluator {
     evaluator = Evaluator(specification.program)
     permuter = specification.hasSymmetry ? Permuter() : nil
     depthRegister = specification.program.depthRegister
+    saltRegister = specification.program.saltRegister
     permit = specification.collector.makePermit()
   }
 
@@ -46,8 +52,17 @@ package final class StateEvaluator {
   private func loadVariables(_ state: Span<UInt32>) {
     evaluator.begin()
     if !state.isEmpty { evaluator.load(state) }
+    if let saltRegister {
+      evaluator.registers[saltRegister] =
+        state.isEmpty ? Self.salt(after: walk) : Value(word: state[evaluator.variableCount])
+    }
     guard let register = depthRegister else { return }
     evaluator.registers[Int(register)] = Value(small: Self.level(of: state))
+  }
+
+  private static func salt(after number: Int) -> Value {
+    var random = RandomStream(seed: 0, name: "salt", index: UInt64(number))
+    return Value(small: Int(random.randomBelow(1 << 30)))
   }
 
   private static func level(of state: Span<UInt32>) -> Int {
@@ -71,6 +86,10 @@ package final class StateEvaluator {
     }
     loadVariables(state)
     if specification.hasSearchWord { searchWord = UInt32(Self.level(of: state) + 1) << 1 }
+    if let saltRegister {
+      nextSalt = Self.salt(after: evaluator.registers[saltRegister].small)
+      evaluator.hasSampled = false
+    }
     if evaluator.incompleteSuccessor != nil { evaluator.incompleteSuccessor = nil }
     do { try evaluator.findSolutions(of: node, isInitial: state.isEmpty) } catch {
       throw failure(at: node)
@@ -88,6 +107,9 @@ package final class StateEvaluator {
     for word in incomplete { store.pin(Value(word: word)) }
   }
 
+  /// Whether the solutions depend on a sample.
+  package var hasSampled: Bool { evaluator.hasSampled }
+
   package var solutionCount: Int { evaluator.solutions.count / stride }
 
   /// The variables that have a value, if the last search failed because an action left one out.
@@ -102,7 +124,8 @@ package final class StateEvaluator {
     precondition(index < solutionCount, "solution \(index) of \(solutionCount)")
     let words = evaluator.solutions.storage.part(from: index &* stride, count: stride)
     for variable in 0..<evaluator.variableCount { state[variable] = words[variable].word }
-    if let searchWord { state[evaluator.variableCount] = searchWord }
+    if let nextSalt { state[evaluator.variableCount] = nextSalt.word }
+    if let searchWord { state[state.count &- 1] = searchWord }
     return (Int(words[stride &- 3].word), Int(words[stride &- 2].word))
   }
 

@@ -1,6 +1,9 @@
 import NocturneDeterminism
 import NocturneDiagnostics
+import NocturneModelChecking
+import NocturneOutcomes
 import NocturneTLAModel
+import NocturneTLAPlus
 import NocturneTestScale
 import Testing
 
@@ -64,5 +67,67 @@ struct ChoiceTests {
     #expect(diagnostic.code == "tla-unsupported")
     #expect(diagnostic.message.contains(name))
     #expect(diagnostic.file == "M.tla")
+  }
+
+  // MARK: Samples
+
+  private func walk(_ body: String, seed: UInt64 = 1, walks: Int = 20) throws -> SpecCheck {
+    let specification = try compile(
+      module("VARIABLE x\n" + body), "INIT Init NEXT Next INVARIANT Inv", sampleSeed: seed)
+    return try SpecCheck(
+      specification, SearchOptions(),
+      walks: RandomWalks(seed: try Seed(seed), walks: walks, steps: 3))
+  }
+
+  @Test(arguments: [
+    "1..2000000000", "[1..9 -> 0..9]", "SUBSET (1..40)", "[a : 1..9999, b : SUBSET (1..30)]",
+    "(1..9999) \\X (1..9999)", "{f \\in [1..20 -> 0..9] : f[1] < f[2]}", "SUBSET (1..40) \\ {{}}",
+    "UNION {[1..n -> 1..99] : n \\in 0..9}", "{{}} \\cup SUBSET (1..40)",
+    "IF 1 = 2 THEN {} ELSE [1..9 -> SUBSET (1..9)]",
+  ])
+  func aSampleIsASubsetOfItsSize(set: String) throws {
+    let result: SpecCheck = try walk(
+      """
+      Init == x = RandomSubset(7, \(set))
+      Next == LET s == RandomSubset(7, \(set)) IN x' = s /\\ x' = s
+      Inv == Cardinality(x) = 7 /\\ \\A e \\in x : e \\in \(set)
+      """, walks: 3)
+    #expect(result.kind == nil && result.record.counts.generated == 12, "\(result.diagnostics)")
+  }
+
+  @Test(arguments: 1...TestScale.count(20, quick: 2))
+  func walksReachExactlyTheElementsOfASmallSet(seed: Int) throws {
+    let sets: [String] = ["0..5", "{n \\in 0..9 : n % 3 = 0}", "(0..1) \\cup (5..6)", "{1, 4}"]
+    let set: String = sets[seed % sets.count]
+    for number in 0...6 {
+      let isMember: Bool = try check(module("ASSUME \(number) \\in \(set)"), "").kind == nil
+      for (first, next) in [
+        ("RandomSubset(1, \(set))", "{x}"), ("{-1}", "RandomSubset(1, \(set))"),
+      ] {
+        let result: SpecCheck = try walk(
+          "Init == x \\in \(first)\nNext == x' \\in \(next)\nInv == x # \(number)",
+          seed: UInt64(seed), walks: 100)
+        #expect(result.kind == (isMember ? .invariant : nil), "\(number) in \(set)")
+      }
+    }
+  }
+
+  @Test func theSeedDecidesTheSample() throws {
+    let body: String =
+      "Init == x = [n \\in 1..2 |-> RandomSetOfSubsets(3, 9, 1..50)]\nNext == x' = x\nInv == x[1] = x[2]"
+    let states = try [1, 1, 2].map { try #require(try walk(body, seed: $0).trace).initial }
+    #expect(states[0] == states[1] && states[0] != states[2])
+  }
+
+  @Test(arguments: [
+    "Some == RandomSubset(3, 1..999)\nInit == x \\in Some\nNext == x' \\in Some\nInv == x \\in Some",
+    "Init == x = 0\nNext == \\E n \\in RandomSubset(1, 1..9) : n = 1 /\\ x' = n\nInv == TRUE",
+    "Init == x = RandomSubset(9, 1..3)\nNext == x' = x\nInv == x = 1..3",
+  ])
+  func aSampleRaisesNoFalseAlarm(body: String) throws { #expect(try walk(body).kind == nil) }
+
+  @Test func walksGoOnAfterAnEmptySampleAndFindADeadlock() throws {
+    let body: String = "Init == x \\in RandomSubset(1, 1..9) /\\ x = 9\nNext == x < 9 /\\ x' = x"
+    #expect(try walk(body + "\nInv == TRUE", walks: 200).kind == .deadlock)
   }
 }

@@ -12,7 +12,9 @@ import Testing
 
 /// Compiles a module `M` from its body. Other modules come before it.
 func compile(
-  _ body: String, _ configuration: String, others: [String] = [], limits: EvaluationLimits = .init()
+  _ body: String, _ configuration: String, others: [String] = [],
+  limits: EvaluationLimits = .init(),
+  sampleSeed: UInt64? = nil
 ) throws -> Specification {
   let text =
     body.hasPrefix("--") ? body : "---- MODULE M ----\nEXTENDS Integers, TLC\n\(body)\n===="
@@ -20,7 +22,7 @@ func compile(
     others.first { $0.hasPrefix("---- MODULE \(name) ") }.map { SourceText(name: name, text: $0) }
   }
   let parsed = try Configuration(parsing: SourceText(name: "M.cfg", text: configuration))
-  return try Specification(modules, parsed, limits: limits)
+  return try Specification(modules, parsed, limits: limits, sampleSeed: sampleSeed)
 }
 
 func check(

@@ -21,7 +21,7 @@ public struct RandomWalks: Sendable {
     var search = RandomWalkSearch(system, properties, options)
     for walk in 0..<walks {
       var random = RandomStream(seed: seed.value, name: "walk", index: UInt64(walk))
-      search.runOneWalk(steps, &random)
+      search.run(walk: walk, steps, &random)
       if search.isFinished || search.recordLimitIfExceeded() { break }
     }
     return try search.result()
@@ -30,16 +30,19 @@ public struct RandomWalks: Sendable {
 
 /// Runs random walks and accumulates their results.
 private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
+  /// A walk's number, and its choices: the initial state's index, then successor indices.
+  private typealias Path = (walk: Int, choices: [Int])
+
   private var system: System
   private let properties: [StateProperty]
   private let options: SearchOptions
   private var evaluator: PropertyEvaluator
   private var buffer: SuccessorBuffer
   private var counts: ExplorationCounts
-  /// For each decided property, its path: the initial state's index, then successor indices.
-  private var found: [[Int]?]
-  private var deadlock: [Int]?
-  private var failure: [Int]?
+  /// For each decided property, its path.
+  private var found: [Path?]
+  private var deadlock: Path?
+  private var failure: Path?
   private var limit: SearchLimits.Reason?
 
   init(_ system: System, _ properties: [StateProperty], _ options: SearchOptions) {
@@ -52,7 +55,8 @@ private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
     found = properties.map { _ in nil }
   }
 
-  mutating func runOneWalk(_ steps: Int, _ random: inout RandomStream) {
+  mutating func run(walk: Int, _ steps: Int, _ random: inout RandomStream) {
+    system.beginWalk(walk)
     var choices: [Int] = []
     var row: [UInt32] = []
     for _ in 0...steps {
@@ -62,10 +66,11 @@ private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
       } else {
         system.appendSuccessors(of: row.span, to: &buffer)
       }
-      if buffer.hasFailed, failure == nil { failure = choices }
+      if buffer.hasFailed, failure == nil { failure = (walk, choices) }
       if buffer.count == 0 {
+        if system.hasSampled { return }
         counts.deadlocks += 1
-        if deadlock == nil { deadlock = choices }
+        if deadlock == nil { deadlock = (walk, choices) }
         return
       }
       let choice = Int(random.randomBelow(UInt64(buffer.count)))
@@ -78,7 +83,7 @@ private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
       let decided = evaluator.decideProperties(
         by: row.span, pulses: buffer.stepPropositions(choice), in: &system)
       for property in properties.indices where decided >> UInt64(property) & 1 == 1 {
-        found[property] = choices
+        found[property] = (walk, choices)
       }
       if system.hasConstraint, !system.satisfiesConstraint(row.span, from: before.span) { return }
       if isFinished { return }
@@ -110,16 +115,17 @@ private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
     return properties.hasViolation(found)
   }
 
-  private func replayPath(_ choices: [Int]?) throws(ExplorationError) -> StatePath? {
-    guard let choices, let start = choices.first else { return nil }
+  private func replayPath(_ path: Path?) throws(ExplorationError) -> StatePath? {
+    guard let (walk, choices) = path, let start = choices.first else { return nil }
     var system = system
+    system.beginWalk(walk)
     return try StatePath(replaying: Array(choices.dropFirst()), from: start, on: &system)
   }
 
   func result() throws(ExplorationError) -> Exploration {
     var results: [PropertyResult] = []
-    for (property, choices) in zip(properties, found) {
-      results.append(PropertyResult(property, path: try replayPath(choices), coverage: .partial))
+    for (property, path) in zip(properties, found) {
+      results.append(PropertyResult(property, path: try replayPath(path), coverage: .partial))
     }
     return Exploration(
       counts: counts, limit: limit, coverage: .partial, properties: results,

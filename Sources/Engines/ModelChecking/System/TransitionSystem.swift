@@ -100,6 +100,14 @@ public protocol TransitionSystem: Sendable {
   /// The approximate size of the system's own tables; 0 by default. It must not depend on the
   /// number of workers.
   var memoryBytes: Int { get }
+
+  /// Called before the random walk with this number, and before its replay. A system that samples
+  /// its initial states may give each walk others. Does nothing by default.
+  mutating func beginWalk(_ number: Int)
+
+  /// Whether the latest successors were only a sample, so that a lack of them is no deadlock. Only
+  /// random walks allow that. False by default.
+  var hasSampled: Bool { get }
 }
 
 extension TransitionSystem {
@@ -108,6 +116,8 @@ extension TransitionSystem {
   public var compound: Self? { nil }
   public var hasSymmetry: Bool { false }
   public var hasConstraint: Bool { false }
+  public var hasSampled: Bool { false }
+  public mutating func beginWalk(_ number: Int) {}
   public var hasFailed: Bool { false }
 
   @inlinable

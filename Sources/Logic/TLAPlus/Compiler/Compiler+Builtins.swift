@@ -71,7 +71,7 @@ extension Compiler {
       let (join, first) = try body(of: arguments[0], isPrimed: isPrimed, at: span)
       return try make(.fold, [operand(2), join, operand(1)], at: span, index: first)
     case "Guess", "Gen", "RandomSubset", "RandomSetOfSubsets":
-      return try draw(name, try arguments.indices.map(operand), at: span)
+      return try draw(name, try arguments.indices.map(operand), in: arguments[0].scope, at: span)
     default: return try unsupported("the operator '\(name)'", at: span)
     }
   }

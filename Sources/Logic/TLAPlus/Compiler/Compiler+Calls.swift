@@ -108,6 +108,7 @@ extension Compiler {
     default: throw error("this name has no value", at: span, .unknownName)
     }
     if !arguments.isEmpty { return node }
+    if symbol.origin != nil { node = try samplingOnce(node) }
     node = cached(node, minimumCost: 10)
     // TLC evaluates a module's constant definitions beforehand, so they do not fork.
     if node.operation == .once && symbol.origin != nil {

@@ -1,13 +1,20 @@
 // The operators of Apalache and Randomization that choose a value.
 //
-// No choice is made at random. Where a draw gives a variable or the name of an `\E` its value, the
-// search tries every outcome. Elsewhere a verdict would depend on one outcome, so the draw is
-// refused unless it has only one.
+// Where a draw gives a variable or the name of an `\E` its value, a search tries every outcome.
+// Elsewhere a verdict would depend on one outcome, so the draw is refused unless it has only one.
+// Random walks prove nothing, so there the operators of Randomization take a sample.
 extension Compiler {
-  func draw(_ name: String, _ operands: [Node], at span: SourceSpan) throws(SpecError) -> Node {
+  func draw(_ name: String, _ operands: [Node], in scope: Scope?, at span: SourceSpan)
+    throws(SpecError) -> Node
+  {
     let builder = DrawBuilder(compiler: self, name: name, span: span)
     switch name {
     case "Guess": return try builder.element(of: operands[0])
+    case _ where program.sampleSeed != nil && name.hasPrefix("Random"):
+      let amounts: [Node] = try operands.dropLast().map(builder.natural)
+      return try make(
+        name == "RandomSubset" ? .randomSubset : .randomSubsets,
+        [try sampleKey(in: scope, at: span)] + amounts + operands.suffix(1), at: span)
     case "RandomSubset": return try builder.subset(size: operands[0], of: operands[1])
     case "RandomSetOfSubsets":
       return try builder.subsets(count: operands[0], meanSize: operands[1], of: operands[2])
@@ -16,6 +23,38 @@ extension Compiler {
         "the operator '\(name)'", at: span,
         hint: "it stands for every value of a type; write \\in with a finite set")
     }
+  }
+
+  /// The tuple that decides a sample: the step, the operator's place and the names bound there.
+  ///
+  /// So a name for the sample has one value in all its uses, and a walk can be replayed.
+  private func sampleKey(in scope: Scope?, at span: SourceSpan) throws(SpecError) -> Node {
+    let salt: Int = program.saltRegister ?? program.addRegister("")
+    program.saltRegister = salt
+    var key: [Node] = [
+      try make(.register, [], at: span, index: salt),
+      try literal(.tuple([.int(Int(span.file)), .int(span.range.lowerBound)]), at: span),
+    ]
+    for scope in sequence(first: scope, next: { $0?.parent }) {
+      for entry in scope?.entries ?? [] {
+        if case .rigid(let name) = entry.symbol.meaning, !program[name].reads.isEmpty {
+          key.append(name)
+        }
+      }
+    }
+    return try make(.tuple, key, at: span)
+  }
+
+  /// Gives a module's constant definition the same sample in all walks and steps.
+  func samplingOnce(_ definition: Node) throws(SpecError) -> Node {
+    guard let salt = program.saltRegister, definition.level == .constant,
+      program[definition].reads == [Int32(salt)]
+    else { return definition }
+    let span: SourceSpan = program[definition].span
+    let operands: [Node] = [
+      try make(.anything, [], at: span), definition, try literal(.int(0), at: span),
+    ]
+    return try make(.applyBody, operands, at: span, index: salt) { $0.hasEffects = false }
   }
 }
 
@@ -71,7 +110,7 @@ private struct DrawBuilder {
     return try node(.draw, value, node(.set, value), unlessCertain(node(.powerSet, set)))
   }
 
-  private func natural(_ amount: Node) throws(SpecError) -> Node {
+  func natural(_ amount: Node) throws(SpecError) -> Node {
     let refusal: Node = try compiler.unsupported(
       "a negative number in '\(name)'", at: span, hint: "sizes and counts are natural numbers")
     return try node(.conditional, node(.less, amount, number(0)), refusal, amount)
@@ -81,7 +120,8 @@ private struct DrawBuilder {
     try compiler.unsupported(
       "a value that depends on the choice of '\(name)'", at: span,
       hint: "write \\E or \\A over all choices; only a step such as \(example) can choose, "
-        + "and only if no property or fairness condition names it")
+        + "and only if no property or fairness condition names it"
+        + (name == "Guess" ? "" : "; 'spec check --simulate' takes a sample"))
   }
 
   private func number(_ value: Int) throws(SpecError) -> Node {

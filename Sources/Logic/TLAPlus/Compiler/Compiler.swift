@@ -121,7 +121,7 @@ final class Compiler {
   {
     var detail = NodeDetail(span: span)
     detail.hasEffects =
-      [.print, .getRegister, .setRegister].contains(operation)
+      [.print, .getRegister, .setRegister, .randomSubset, .randomSubsets].contains(operation)
       || operands.contains { program[$0].hasEffects }
     detail.mayWarn =
       [.except, .call].contains(operation) || operands.contains { program[$0].mayWarn }

@@ -29,6 +29,8 @@ enum Operation: UInt8 {
   /// A choice such as `Guess(S)`: its value if it has only one, all values that it can have, and
   /// all elements that they can have. A search for successors tries each of these.
   case draw
+  /// The draws of random walks: a key, a size or a count and a mean size, and a set.
+  case randomSubset, randomSubsets
 
   case and, or, not, implies, equivalent, equal, member, less, lessOrEqual
   /// Condition, then-branch, else-branch.
@@ -147,7 +149,7 @@ struct NodeDetail {
   /// An estimate of the time for one evaluation, in operations.
   var cost = 1
   var depth = 1
-  /// Whether it prints, or uses `TLCGet` or `TLCSet`. Such a node cannot be cached.
+  /// Whether it prints, samples, or uses `TLCGet` or `TLCSet`. Such a node cannot be cached.
   var hasEffects = false
   /// Whether it may meet an `EXCEPT`, whose missing key gives a warning.
   var mayWarn: Bool = false

@@ -30,6 +30,10 @@ final class Program: @unchecked Sendable {
   /// The register that holds `TLCGet("level")`; nil if no formula reads it.
   var depthRegister: Int32?
   var setsRegisters = false
+  /// The seed of the samples; nil if a search tries every outcome of a draw.
+  var sampleSeed: UInt64?
+  /// The register that makes the samples of each walk and step differ; nil if no formula samples.
+  var saltRegister: Int?
   /// The parts, in the order of their registers, and the first of these.
   var parts: [Part] = []
   var firstPart: Int = 0

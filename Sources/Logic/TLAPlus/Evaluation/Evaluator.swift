@@ -25,6 +25,8 @@ final class Evaluator: Workspace {
   var printed: [String]?
   /// Whether formulas are evaluated only for a message, also behind false guards.
   var isExplaining = false
+  /// Whether a sample was taken since the last search for solutions began.
+  var hasSampled: Bool = false
   /// The details of the nodes that are already in ``Program/missingKeys``.
   var placesWithMissingKeys: [Int32] = []
   /// The latest error in an argument of a recursive call. Reading that parameter throws it.
@@ -49,6 +51,7 @@ final class Evaluator: Workspace {
     workLimit = program.limits.work
     super.init(program.store, rankedLimit: program.rankedLimit, program.limits)
     if let depth = program.depthRegister { registers[Int(depth)] = Value(small: 0) }
+    if let salt = program.saltRegister { registers[salt] = Value(small: 0) }
   }
 
   deinit {
@@ -182,6 +185,7 @@ final class Evaluator: Workspace {
         return try computeLargeSet(node)
       case .multiply, .divide, .modulo, .power: return try computeArithmetic(node)
       case .draw: return try evaluate(node[0])
+      case .randomSubset, .randomSubsets: return try computeSample(node)
       case .cases: return try evaluate(try arm(of: node))
       case .call: return try call(node) { body throws(Failed) in try evaluate(body) }
       case .literal, .register, .once, .unsupported, .print, .assert, .toString, .always,

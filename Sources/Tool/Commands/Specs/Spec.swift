@@ -13,7 +13,7 @@ extension Subcommand {
       'check MODULE.tla' checks the assumptions, invariants and properties that MODULE.cfg names, \
       and stops at the first violation. It reads TLC's configuration format, and counts states as \
       TLC does. --simulate tests safety on random walks of --depth states (default: 100), and \
-      skips liveness.
+      skips liveness. It draws each RandomSubset from --seed.
       'check FILE.cfg' finds the module from the file's name: M_a.cfg belongs to M_a.tla, or else \
       to M.tla.
       'check NAME' checks a shipped module in each of its configurations. Your own copy of a \
@@ -147,7 +147,8 @@ extension Invocation {
       report.diagnostics = modules.warnings
       report.texts = SpecLibrary.origins(of: modules.givenTexts + [text])
       if arguments.has(.noDeadlock) { configuration.checksDeadlock = false }
-      specification = try Specification(modules, configuration)
+      let seed: UInt64? = arguments.has(.simulate) ? CheckOptions(arguments).walks.seed.value : nil
+      specification = try Specification(modules, configuration, sampleSeed: seed)
     } catch {
       report.diagnostics += error.diagnostics
     }
