@@ -53,7 +53,7 @@ struct Replica: Node {
   /// height could leave out a request for ever.
   func proposer(_ height: UInt64, _ round: UInt32) -> NodeID {
     (height == 1 ? settings.leaders[round] : nil)
-      ?? NodeID(Int((height &+ UInt64(round) &- 2) % UInt64(validators.count)))
+      ?? validators.proposer(inTurn: height &+ UInt64(round) &- 2)
   }
 
   mutating func step(_ input: Input<Consensus>, _ context: inout Context<Consensus>) {
