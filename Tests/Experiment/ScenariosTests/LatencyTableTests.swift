@@ -45,6 +45,20 @@ struct LatencyTableTests {
     }
   }
 
+  @Test(
+    "A missing direction is named if most pairs have both",
+    arguments: [
+      ("@,b,9\n@,c,9\nc,@,9\nb,c,9\nc,b,9", "from b to New-York"),
+      (",@,b,c\n@,1,,9\nb,9,1,9\nc,9,9,1", "from New-York to b"), ("@,b,9\n@,c,9\nb,c,9", nil),
+      ("@,b,9\nb,@,9\n@,c,9\nc,@,9\nb,c,9", nil),
+    ])
+  func missingDirection(table: String, missing: String?) {
+    let file: ScenarioFile = Self.load(table)
+    #expect(file.cases.count == 1)
+    #expect(file.diagnostics.map(\.code) == (missing == nil ? [] : ["missing-field"]))
+    #expect(file.diagnostics.allSatisfy { $0.message.hasSuffix(missing ?? "") })
+  }
+
   @Test("Capitals and the form of an accent do not make another region")
   func spellings() throws {
     let table = try LatencyTable(["paris,Orle\u{301}ans,30", "Paris,PARIS,2"])

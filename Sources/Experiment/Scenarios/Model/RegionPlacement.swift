@@ -86,6 +86,13 @@ package struct RegionPlacement: Equatable, Sendable {
         rules.append(Named(name, rule))
       }
     }
+    let missing = trips.missingDirections(among: regions.map(\.name))
+    if missing.isEmpty { return }
+    context.report(
+      .missingField, location, severity: .warning,
+      "the table has both directions for most pairs, but no time "
+        + missing.map { "from \($0) to \($1)" }.joined(separator: ", "),
+      hint: "the opposite direction is used instead; look for a misspelt name or an empty cell")
   }
 
   /// Returns a lognormal one-way delay, fitted to the median and 90th percentile of the round trip.

@@ -40,6 +40,23 @@ struct LatencyTable: Sendable {
     return trips[keys] ?? trips[[keys[1], keys[0]]]
   }
 
+  /// The missing directions between these regions, if most pairs have both: among these regions, or
+  /// in the whole table. A row was then probably lost or misspelt.
+  func missingDirections(among names: [String]) -> [(from: String, to: String)] {
+    func isMostlyTwoWay(_ pairs: [[String]]) -> Bool {
+      let rows: [[String]] = pairs.filter { $0[0] != $0[1] && trips[$0] != nil }
+      let twoWay: Int = rows.count { trips[$0.reversed()] != nil }
+      return twoWay / 2 > rows.count - twoWay
+    }
+    let pairs: [[String]] = names.flatMap { from in names.map { [from, $0] } }
+    let keys: [[String]] = pairs.map { $0.map(Self.key) }
+    let missing = zip(pairs, keys).filter { trips[$1] == nil && trips[$1.reversed()] != nil }
+    guard !missing.isEmpty, isMostlyTwoWay(keys) || isMostlyTwoWay(Array(trips.keys)) else {
+      return []
+    }
+    return missing.map { pair, _ in (pair[0], pair[1]) }
+  }
+
   init(_ lines: [String]) throws(ParseError) {
     let table = CSVTable(lines, isHeader: Self.isHeader)
     var rows = table.rows
