@@ -44,7 +44,8 @@ extension SearchChoice {
           single.isPreliminary = allowsLargeSearch
         }
         if case .sets(let delivery) = search { single.setDelivery = delivery }
-        let (outcome, obstacle) = try run(single)
+        let (found, obstacle) = try run(single)
+        let outcome = single.isPreliminary ? found.endingAtViolation(for: request) : found
         let ending = obstacle.map(Ending.gaveUp) ?? outcome.ending(for: request)
         attempts.append(
           Attempt(search: search, ending: ending, hasViolation: !outcome.refuted.isEmpty))
@@ -66,6 +67,17 @@ extension CheckOutcome {
       $0.example == nil && request.expectedViolations.contains($0.name)
     }
     return refuted.isEmpty || !missing.isEmpty ? .early : .violated
+  }
+
+  /// The level that has the violation may pass the size of a small search, which is no limit.
+  fileprivate func endingAtViolation(for request: ModelCheckRequest) -> Self {
+    guard ending(for: request) == .limit(.states), request.options.stopsAtViolation else {
+      return self
+    }
+    var unlimited: ModelCheckResult = record
+    unlimited.limit = nil
+    let outcome = Self(record: unlimited, scripts: scripts)
+    return outcome.ending(for: request) == .violated ? outcome : self
   }
 
   fileprivate func noting(_ obstacles: [SetObstacle]) -> Self {
