@@ -41,6 +41,7 @@ cases:
       check.byzantine: {nodes: replica 0}
       check.symmetry: [replicas 1..4]
       check.reduce: por
+      check.budgets: {duplicate: 0}
       # Each side has two honest replicas. The one that decides hears a proposal, a PREPARE of the Byzantine node, and the COMMITs
       # of the Byzantine node and the other one, who has heard a proposal and a PREPARE.
       check.expect: {Agreement: {verdict: violated, steps: 12}}
@@ -52,6 +53,7 @@ cases:
       quorum: 3
       byzantine: [{nodes: replica 0, behaviours: [{kind: twins, side: [replica 3, replica 4]}]}]
       check.reduce: por
+      check.budgets: {duplicate: 0}
       # A twin runs honest code, so it must first receive votes that a forging node would not need.
       check.expect: {Agreement: {verdict: violated, steps: 16}}
   # One of four is Byzantine, and quorums of three share an honest one: 417,623 states, and no fork;
@@ -64,6 +66,7 @@ cases:
       unsafe: false
       check.byzantine: {nodes: replica 0}
       check.symmetry: [replicas 1..3]
+      check.budgets: {duplicate: 0}
       check.expect: {Agreement: holds}
 
 expect:

@@ -26,6 +26,7 @@ cases:
       n: 2
       parameters: $pair
       check.timers: {issue: 1, cut: 2}
+      check.budgets: {duplicate: 0}  # After a duplicate, M4 needs a resend.
       check.expect: {M1: holds, M2: holds, M3: holds, M4: holds, M5: holds, M6: holds, M7: holds, M9: holds, M12: holds}
   - name: order
     set:
@@ -48,7 +49,12 @@ cases:
 
   # One origin sends two intents, and the network swaps them.
   - name: two-intents
-    set: {n: 2, parameters.intents: 2, check.timers: {issue: 2, cut: 2}, check.expect: {M3: holds, M4: holds, NoStall: holds}}
+    set:
+      n: 2
+      parameters.intents: 2
+      check.timers: {issue: 2, cut: 2}
+      check.heals: true
+      check.expect: {M3: holds, M4: holds, NoStall: holds}
   - name: replayGuard
     set:
       n: 2

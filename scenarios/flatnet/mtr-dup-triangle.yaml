@@ -19,12 +19,14 @@ cases:
     set:
       variant: published
       properties: [M5]
+      check.budgets: {duplicate: 0}  # The triangle alone is enough.
       check.expect: {M5: violated, Spec:MtorOrder: violated}
     expect: {M5: violated, counters.stored: 5, counters.effects: 2, Spec:MtorOrder: violated}
   - name: only-this-flaw
     set:
       variant: {propagation: published}
       properties: [M5]
+      check.budgets: {duplicate: 0}  # The triangle alone is enough.
       check.expect: {M5: violated}
     expect: {M5: violated, counters.effects: 2}
   - name: repaired

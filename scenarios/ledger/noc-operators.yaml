@@ -10,7 +10,8 @@ clients: {count: 1, payload: 0 B, load: {model: closed, commands: 1}}
 links:
   default: {delay: 5 ms}
 duration: 10 s
-check: {commands: 0, views: 1, timers: 0, clock: frozen}
+# One duplicate gives these proofs many times as many states, which is too much for those with four replicas.
+check: {commands: 0, views: 1, timers: 0, clock: frozen, budgets: {duplicate: 0}}
 
 let:
   operators: {domains: 2, sessions: 2, coherence: true, subscribers: 1, observers: 1, window: 8, checkpoint: 8}
@@ -144,12 +145,12 @@ cases:
   # Any one message is lost. The nodes resend after GST. 'noc-pipeline' has the same case with four replicas.
   - name: lost-message
     set:
-      check.budgets: {drop: 1}
+      check.budgets: {drop: 1, duplicate: 0}
       check.heals: true
       check.expect: {L1: holds}
   - name: neverRetry
     set:
-      check.budgets: {drop: 1}
+      check.budgets: {drop: 1, duplicate: 0}
       check.heals: true
       properties: [L1]
       check.with: {mutant: neverRetry}
@@ -195,7 +196,7 @@ cases:
       clients.count: 2
       parameters: {objects: 1}
       check.timers: {retry: 1}
-      check.budgets: {crash: 1, restart: 1}
+      check.budgets: {crash: 1, restart: 1, duplicate: 0}
       check.crashing: replica 0
       check.heals: true
       check.expect: {I1: holds, Conservation: holds, NoDoubleTeleport: holds}
@@ -204,7 +205,7 @@ cases:
       clients.count: 2
       parameters: {objects: 1}
       check.timers: {retry: 1}
-      check.budgets: {crash: 1, restart: 1}
+      check.budgets: {crash: 1, restart: 1, duplicate: 0}
       check.crashing: replica 0
       properties: [I1]
       check.with: {mutant: movesBeforeCheck}
@@ -247,13 +248,13 @@ cases:
   - name: mode-change
     set:
       parameters: $modes
-      check: {commands: 0, clock: frozen, timers: {tick: 7, resend: 1}, budgets: {store: 1}, heals: true}
+      check: {commands: 0, clock: frozen, timers: {tick: 7, resend: 1}, budgets: {store: 1, duplicate: 0}, heals: true}
       formulas: $neverReturns
       check.expect: {ModeAuthority: holds, NoFlap: holds, ModeReturn: holds, L1: holds, NeverReturns: violated, distinct: above 1}
   - name: noHold
     set:
       parameters: $modes
-      check: {commands: 0, clock: frozen, timers: {tick: 7, resend: 1}, budgets: {store: 1}, heals: true}
+      check: {commands: 0, clock: frozen, timers: {tick: 7, resend: 1}, budgets: {store: 1, duplicate: 0}, heals: true}
       check.with: {mutant: noHold, properties: [NoFlap]}
       check.expect: {NoFlap: violated}
 
@@ -270,6 +271,7 @@ cases:
         commands: 1
         clock: frozen
         timers: {tick: 4}
+        budgets: {duplicate: 0}
         network: fifo
         reduce: por
         with: {properties: [ModeAuthority, NoFlap, NeverReturns, Agreement, S1, S2]}
@@ -284,7 +286,7 @@ cases:
       parameters: {governors: 1, window: 8, checkpoint: 8}
       clients.load: {rate: 1/s, commands: 2}
       byzantine: $equivocation
-      check: {commands: 0, clock: frozen, prefix: $fork, timers: {review: 1}, heals: true}
+      check: {commands: 0, clock: frozen, prefix: $fork, timers: {review: 1}, heals: true, budgets: {duplicate: 0}}
       properties: [I4, HaltSpreads, Accountable, EpochUnique, L1, Resumes]
       formulas: {Resumes: "forall r: G (halted(replica: r) -> F member(replica: r, epoch: 1))"}
       check.expect: {I4: holds, HaltSpreads: holds, Accountable: holds, EpochUnique: holds, L1: holds, Resumes: holds}
@@ -296,7 +298,7 @@ cases:
       parameters: {governors: 1, window: 8, checkpoint: 8}
       clients.load: {rate: 1/s, commands: 2}
       byzantine: $equivocation
-      check: {commands: 0, clock: frozen, prefix: $fork, timers: {review: 1}, heals: true}
+      check: {commands: 0, clock: frozen, prefix: $fork, timers: {review: 1}, heals: true, budgets: {duplicate: 0}}
       properties: [I4]
       check.with: {mutant: resumesFromGenesis}
       check.expect: {I4: violated}
@@ -309,7 +311,7 @@ cases:
       parameters: {governors: 3, window: 8, checkpoint: 8}
       clients.load: {rate: 1/s, commands: 2}
       byzantine: $equivocation
-      check: {commands: 0, clock: frozen, prefix: $fork, timers: {review: 1}, heals: true, network: fifo, budgets: {drop: 1}}
+      check: {commands: 0, clock: frozen, prefix: $fork, timers: {review: 1}, heals: true, network: fifo, budgets: {drop: 1, duplicate: 0}}
       properties: [I4, HaltSpreads, Accountable, EpochUnique, L1, Resumes]
       formulas: {Resumes: "forall r: G (halted(replica: r) -> F member(replica: r, epoch: 1))"}
       check.expect: {I4: holds, HaltSpreads: holds, Accountable: holds, EpochUnique: holds, L1: holds, Resumes: holds}

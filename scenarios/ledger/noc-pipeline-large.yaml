@@ -95,6 +95,7 @@ cases:
   # The primary is silent, and the second view completes the command. Backups time out once, and never in the last view.
   - name: silent-primary
     set:
+      check.budgets: {duplicate: 0}
       check.byzantine: {nodes: replica 0, closure: {perTypeViewSlot: 0}}
       check.with: {properties: [Agreement, Validity, Integrity, ViewMonotone, S1, S2, S2f, L1]}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, L1: holds}
@@ -103,6 +104,7 @@ cases:
     set:
       check.with: {properties: [Agreement, Validity, Integrity, OutcomeUnique, Durability, SummaryRate, S1, S2, S2f, S4]}
       check.reduce: por  # It is twenty times as fast here as the set search.
+      check.budgets: {duplicate: 0}
       check.views: 1
       check.timers: 0
       check.byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT], slots: 1, values: 2, perTypeViewSlot: 1, relay: false}}
@@ -113,7 +115,7 @@ cases:
     set:
       parameters: $operators
       clients.payload: 0 B
-      check: {commands: 0, views: 1, timers: 0, clock: frozen, network: fifo, reduce: sets}
+      check: {commands: 0, views: 1, timers: 0, clock: frozen, network: fifo, reduce: sets, budgets: {duplicate: 0}}
       check.with: {properties: $safety}
       check.byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT], slots: 1, values: 2, relay: false}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, S3: holds, S4: holds, I2: holds, ObservedDurable: holds}
@@ -122,7 +124,7 @@ cases:
     set:
       parameters: $operators
       clients.payload: 0 B
-      check: {commands: 0, views: 1, timers: 0, clock: frozen, network: fifo, reduce: sets}
+      check: {commands: 0, views: 1, timers: 0, clock: frozen, network: fifo, reduce: sets, budgets: {duplicate: 0}}
       check.with: {properties: $safety}
       check.byzantine: {nodes: replica 3, closure: {types: [PREPARE, COMMIT], slots: 1, values: 1, relay: false}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, S3: holds, S4: holds, I2: holds, ObservedDurable: holds}
@@ -131,7 +133,7 @@ cases:
     set:
       parameters: {batch: 1, subscribers: 1, window: 8, checkpoint: 8}
       clients: {count: 1, lanes: 2, load: {model: closed, commands: 2, outstanding: 2}}
-      check: {commands: 0, views: 1, timers: 0, clock: frozen, network: fifo, reduce: sets}
+      check: {commands: 0, views: 1, timers: 0, clock: frozen, network: fifo, reduce: sets, budgets: {duplicate: 0}}
       check.with: {properties: [Agreement, Integrity, S1, S2, S2f, S3, L2]}
       check.byzantine: {nodes: replica 3, closure: {perTypeViewSlot: 0}}
       check.expect: {S1: holds, S2: holds, S3: holds, L2: holds}

@@ -15,6 +15,7 @@ check:
   views: 1
   timers: 0
   clock: frozen
+  budgets: {duplicate: 0}  # With four replicas, one duplicate gives fifty times as many states.
 
 cases:
   # One command in one view, with a silent backup.
@@ -25,7 +26,7 @@ cases:
   # The same, and any one message is lost. The nodes resend after GST.
   - name: lost-message
     set:
-      check.budgets: {drop: 1}
+      check.budgets: {drop: 1, duplicate: 0}
       check.heals: true
       check.byzantine: {nodes: replica 3, closure: {perTypeViewSlot: 0}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, L1: holds}
@@ -49,7 +50,7 @@ cases:
       clients.load.commands: 2
       parameters: {window: 2, checkpoint: 1}
       check.timers: {retry: 1}
-      check.budgets: {crash: 1, restart: 1}
+      check.budgets: {crash: 1, restart: 1, duplicate: 0}
       check.crashing: replica 0
       check.heals: true
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, Durability: holds}
@@ -60,7 +61,7 @@ cases:
       n: 1
       f: 0
       check.timers: {retry: 1}
-      check.budgets: {crash: 1, restart: 1}
+      check.budgets: {crash: 1, restart: 1, duplicate: 0}
       check.crashing: replica 0
       check.heals: true
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, Durability: holds, Integrity: holds}
@@ -72,7 +73,7 @@ cases:
       clients.load.commands: 2
       parameters.clientLog: true
       check.timers: {retry: 1}
-      check.budgets: {crash: 1, restart: 1}
+      check.budgets: {crash: 1, restart: 1, duplicate: 0}
       check.crashing: client 0
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, L1: holds}
 

@@ -68,7 +68,7 @@ cases:
       f: 0
       clients: {count: 1, load: {model: closed, commands: 2}}
       parameters: {reads: 1, keys: 1}
-      check: {commands: 0, views: 1, timers: {retry: 1}, budgets: {crash: 1, restart: 1}, crashing: replica 0, heals: true}
+      check: {commands: 0, views: 1, timers: {retry: 1}, budgets: {crash: 1, restart: 1, duplicate: 0}, crashing: replica 0, heals: true}
       check.clock: frozen
       check.expect: {RYFW: holds, NoSilentDrop: holds, ReadsComplete: holds}
     expect: {RYFW: holds, NoSilentDrop: holds, ReadsComplete: holds, read.count: at least 2}

@@ -31,6 +31,7 @@ cases:
     set:
       variant: published
       check: {with: {n: 2}, clock: frozen, commands: 2, timers: {finalise: 2}, expect: {S1: holds, S2: holds, L1: holds}}
+      check.budgets: {duplicate: 0}  # After a duplicate, L1 needs more timers.
     expect:
       {S2: holds, S4: holds, S5: holds, NoPanic: holds, L1: holds, L2: holds, Durability: holds, completed: 6}
 

@@ -53,7 +53,7 @@ cases:
       f: 0
       clients.load: {model: closed, commands: 1}
       parameters.objects: 1
-      check: {commands: 0, views: 1, timers: {retry: 1}, budgets: {crash: 1, restart: 1}, crashing: replica 0}
+      check: {commands: 0, views: 1, timers: {retry: 1}, budgets: {crash: 1, restart: 1, duplicate: 0}, crashing: replica 0}
       check.clock: frozen
       check.heals: true
       check.expect: {I1: holds, Conservation: holds, NoDoubleTeleport: holds}

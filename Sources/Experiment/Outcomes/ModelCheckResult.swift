@@ -27,6 +27,10 @@ public struct ModelCheckResult: Sendable {
   /// The network model: `set`, `bag` or `fifo`; nil if the model has no messages.
   public var network: String?
   public var bounds: [(name: String, value: Int)] = []
+  /// The parameters that the scenario sets. One of them may bound the runs too.
+  public var parameters: [(name: String, value: String)] = []
+  /// The weight of each replica; empty if each has 1.
+  public var stake: [Int] = []
   package var faultScope = FaultScope()
   /// The names of the Byzantine nodes.
   public var byzantine: [String] = []

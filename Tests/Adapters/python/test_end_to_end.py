@@ -101,7 +101,10 @@ class TemplateTests(ProgramTest):
         swift = self.expect(
             0, PROGRAM, "check", ROOT / "scenarios/examples/signed-vote.yaml", "--verbose"
         )
-        for figure in (r"a run of \d+ steps; none is shorter", r"complete states [\d,]+ distinct"):
+        for figure in (
+            r"a run of \d+ steps; none is shorter",
+            r"complete[\w,; ]* states [\d,]+ distinct",
+        ):
             self.assertIn(re.search(figure, swift)[0], ours)
 
     def test_python(self):

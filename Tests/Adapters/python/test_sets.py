@@ -22,6 +22,7 @@ class SetSearchTests(test_saving.SmallSystemTest):
         )
 
     def both(self, code, node, fields):
+        fields += "\ncheck: {budgets: {duplicate: 0}}"
         self.check(code, node, fields, "G !bad", "--reduce", "none")
         return self.sets(code, node, fields)
 
@@ -31,4 +32,4 @@ class SetSearchTests(test_saving.SmallSystemTest):
     def test_an_error_beyond_the_bounds_decides_nothing(self):
         node = VOTES % "self.votes + [sender]; ctx.choose(5000 if len(self.votes) > 2 else 1)"
         self.assertIn("duplicates beyond the budget", self.both(0, node, "n: 3"))
-        self.sets(65, node, "n: 3\ncheck: {budgets: {duplicate: 1}}")
+        self.sets(65, node, "n: 3")

@@ -81,7 +81,7 @@ struct AnswerTests {
     let check: [String] =
       ["check", "noc-operators", "--case", "lost-message", "--out", folder.path]
       + TestScale.input([], quick: fewer)
-    #expect(nocturne(check).output.contains("retry fired only as often as the bound allows"))
+    #expect(nocturne(check).output.contains("no timer fired before GST"))
     #expect(nocturne(check + ["--json"]).output.contains("retry could have fired more often"))
   }
 

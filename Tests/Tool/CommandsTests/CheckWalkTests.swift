@@ -60,7 +60,10 @@ struct CheckWalkTests {
       "2", "1", "w \(calm)", "1", "2", "4", "6", "6", "w \(fork)", "w \(own)", "w \(own)/x.yaml",
     ]
     let console = CapturedConsole(input: walks + ["p"])
-    let words = ["check", "three-phase-forks", "--case", "one-of-three", "--explore"]
+    let words = [
+      "check", "three-phase-forks", "--case", "one-of-three", "--bounds", "duplicate=0",
+      "--explore",
+    ]
     #expect(Command.main(words, console: console) == .inputOutput)
     #expect(console.output.contains("2. begins: ") && console.output.contains("1. begins\n"))
     #expect(console.output.contains("written: \(fork), for 'nocturne run' and 'nocturne replay'"))

@@ -175,7 +175,7 @@ final class ChildProcessTests {
 
   @Test("A search tries every choice, and says what it relies on")
   func search() throws {
-    let described = try perform("check", "good")
+    let described = try perform("check", "good", "--bounds", "duplicate=0")
     let secretive = try perform("check", "secretive")
     #expect(
       described.exitCode == 0

@@ -69,7 +69,8 @@ final class TrapTests {
   func storedSearch() throws {
     func check(n: Int, _ options: String...) throws -> Int {
       let fields =
-        "cases: [{name: a, set: {n: \(n)}}, {name: b}]\n" + formula.replacing("1", with: "2")
+        "cases: [{name: a, set: {n: \(n)}}, {name: b}]\ncheck: {budgets: {duplicate: 0}}\n"
+        + formula.replacing("1", with: "2")
       return try runFixtureProgram(
         ["check", scenario("small", fields), "--out", folder.path] + options, backtrace: false
       ).exitCode

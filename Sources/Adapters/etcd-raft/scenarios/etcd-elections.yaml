@@ -13,6 +13,7 @@ formulas:
 check:
   commands: 0
   timers: {election: 1}
+  budgets: {duplicate: 0}
 
 cases:
   - name: two-elections
@@ -21,7 +22,7 @@ cases:
     # A replica votes, crashes before the vote is durable, and votes again in the same term.
     set:
       parameters.sendBeforePersisting: true
-      check.budgets: {crash: 1, restart: 1}
+      check.budgets: {crash: 1, restart: 1, duplicate: 0}
       check.crashing: replicas
       check.expect: {ElectionSafety: violated}
       properties: [ElectionSafety]

@@ -47,7 +47,8 @@ extension CheckSettings {
       .about("The types of message that stay in flight for ever, to check one part of a protocol."),
     Field("slowWrites", \.hasSlowWrites, .boolean)
       .about("If false, a node's writes end before it takes its next message, timer or request."),
-    Field("budgets", \.budgets, budgetsType).about("The maximum number of faults of each kind."),
+    Field("budgets", \.writtenBudgets, budgetsType).about(
+      "The maximum number of faults of each kind."),
     Field("crashing", \.crashing, .nodes).about("The nodes that may crash; all nodes if empty."),
     Field("byzantine", \.byzantine, AdversaryBounds.type)
       .about("Byzantine nodes that may send any message they can construct."),
@@ -68,7 +69,8 @@ extension CheckSettings {
 
   private static let budgetsType = FieldType.mapping("budgets", FaultBudgets()) {
     Field("drop", \.drop, bound).about("Lost messages.")
-    Field("duplicate", \.duplicate, bound).about("Messages delivered twice.")
+    Field("duplicate", \.duplicate, bound, .described("1 if links may duplicate, else 0")).about(
+      "Messages delivered twice.")
     Field("crash", \.crash, bound).about("Crashes.")
     Field("restart", \.restart, bound).about("Restarts after a crash.")
     Field("store", \.store, bound).about("Store faults.")

@@ -68,7 +68,9 @@ public struct CheckSettings: Equatable, Sendable {
   public var undelivered: [UInt8] = []
   /// Whether a node takes other inputs while it has a write in flight.
   public var hasSlowWrites = true
-  public var budgets = FaultBudgets()
+  var writtenBudgets = FaultBudgets()
+  /// Whether the fault model lets some link of the scenario duplicate a message.
+  package internal(set) var linksMayDuplicate: Bool = false
   /// The nodes that may crash. Empty means all nodes.
   public var crashing = NodeSet()
   public var byzantine = AdversaryBounds()
@@ -92,6 +94,15 @@ public struct CheckSettings: Equatable, Sendable {
   }
   /// How often each node's timers may fire.
   package var timers: TimerBounds { chosenTimers ?? (clock == nil ? .all(0) : .unlimited) }
+  /// The budgets of faults. If links may duplicate, the default is one duplicate.
+  public var budgets: FaultBudgets {
+    var budgets: FaultBudgets = writtenBudgets
+    // A `set` network repeats messages without a budget.
+    if linksMayDuplicate, network != .set, !statedFields.contains("budgets.duplicate") {
+      budgets.duplicate = 1
+    }
+    return budgets
+  }
   package var expectations: [ScenarioExpectation] { expected.value }
 
   /// Only the settings that decide what the `say` steps of a schedule may send.
@@ -99,7 +110,8 @@ public struct CheckSettings: Equatable, Sendable {
     let kept = ["clock", "views", "timers", "budgets", "crashing", "byzantine"]
     return Self(
       overrides: [Named("byzantine", "[]")], clock: clock, chosenTimers: chosenTimers, views: views,
-      budgets: budgets, crashing: crashing, byzantine: byzantine,
+      writtenBudgets: writtenBudgets, linksMayDuplicate: linksMayDuplicate, crashing: crashing,
+      byzantine: byzantine,
       statedFields: statedFields.filter { kept.contains(where: $0.hasPrefix) })
   }
 

@@ -128,6 +128,10 @@ extension Scenario {
     if faultModel.isFIFO, check?.statedFields.contains("network") == false {
       check?.network = .fifo
     }
+    let hasLossyLink: Bool =
+      faultModel.links == .fairLossy || faultModel.links == .connections && !clientNodes.isEmpty
+    let mayDuplicate: Bool = hasLossyLink && nodeCount > 1
+    check?.linksMayDuplicate = mayDuplicate
     completeLiveness(section)
     ScenarioValidator(section: section, scenario: self).validateAll()
   }

@@ -25,6 +25,7 @@ extension Scenario {
     full.chosenProperties = properties
     full.defaultLink = defaultLink.withDefaults
     full.check?.chosenTimers = check?.timers
+    if let check { full.check?.writtenBudgets = check.budgets }
     if topology != .full { full.topology.chosenDegree = topology.degree }
     if liveness?.isDeadlineComputed == true { full.liveness?.chosenDeadline = liveness?.within }
     if events.isEmpty {
@@ -32,6 +33,13 @@ extension Scenario {
       for index in clients.groups.indices { full.clients.groups[index].value.load.stateRate() }
     }
     return full.written(listsSettings: true).entries.flatMap { $0.value.settings(at: $0.key) }
+  }
+
+  /// The parameters that the scenario sets, each with its value as a file has it.
+  package var writtenParameters: [Named<String>] {
+    Parameters.ofSystem.write(parameters, ParseContext(names)).entries.map {
+      Named($0.key, $0.value.flowText)
+    }
   }
 
   /// Returns the fields of one step under `schedule:`, each as a line of YAML.

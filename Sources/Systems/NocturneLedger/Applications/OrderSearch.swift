@@ -38,6 +38,8 @@ struct OrderSearch {
   private let properties: [Property<LedgerFact>]
   private let checked: [Property<LedgerFact>]
   private let eventCount, maxEvents: Int
+  /// Whether the scenario accepts a proof for the earliest times, by `clock: frozen`.
+  private let isFrozen: Bool
   /// The type of an event that has another result at another time.
   private var timedType: String?
   /// The properties that have lost a fact in some order, each with the reason.
@@ -62,7 +64,7 @@ struct OrderSearch {
     eventCount = scenario.events.count
     maxEvents =
       check.statedFields.contains("commands") ? min(check.commands, eventCount) : eventCount
-    let isFrozen = check.statedFields.contains("clock") && check.clock == nil
+    isFrozen = check.statedFields.contains("clock") && check.clock == nil
     let monitors = EventMonitors(checked)
     var level = [
       State(
@@ -226,6 +228,10 @@ struct OrderSearch {
       result.premise = doubt.value
     } else if orders != nil, maxEvents == eventCount || property.formula?.isSafety != false {
       result.verdict = exercised.contains(property.name) ? .holds : .vacuous
+      if !isFrozen {
+        result.premise =
+          "no rule has a short deadline or time window, which this search could miss"
+      }
     }
     return result
   }

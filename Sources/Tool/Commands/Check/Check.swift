@@ -11,6 +11,8 @@ extension Subcommand {
       bounds of the search, and limits such as --states apply to each case separately. Safety is \
       checked in every state, and liveness on every fair run. For an application of the ledger, \
       the search tries every order of the events.
+      If links may duplicate messages, a search tries one duplicate unless its budget says \
+      otherwise. The first line of a proof names the allowed faults that were not tried.
       The exit code is 0 if exactly the expected properties are violated, and 2 if a limit or \
       Ctrl-C stopped the search. For a long search, use --checkpoint to save its progress, or \
       --spill to continue on disk when the memory is full.

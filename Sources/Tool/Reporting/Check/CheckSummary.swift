@@ -56,12 +56,9 @@ package struct CheckSummary: Sendable {
       return "but only NoPanic is proved; the other properties are vacuous"
     }
     if proofs > 0 {
-      let isOfOrders = cases.allSatisfy { $0.record.engine == .orders }
       let proved = cases.filter(\.violations.isEmpty).map(\.record)
       let names = proved.filter(\.checksOnlySafety).map { $0.caseName ?? "" }
-      return (proofs == 1 ? "a proof" : "\(proofs) proofs") + " for every "
-        + (isOfOrders
-          ? "order of these events, at their earliest times" : "run within the bounds below")
+      return (proofs == 1 ? "a proof" : "\(proofs) proofs") + " " + proved.proofScope
         + Text.onlySafety(in: names, of: proved.count)
     }
     if cases[0].violations.isEmpty {
@@ -161,7 +158,8 @@ package struct CheckSummary: Sendable {
     let records = reports.map(\.record)
     // The limits of a search matter less once it has found a violation.
     let lines = listed.count == 1 && listed[0].violations.isEmpty ? 2 : 1
-    let bounds = Self.boundsText(of: records)
+    let bounds = [Self.boundsText(of: records), records.givenValuesText].filter { !$0.isEmpty }
+      .joined(separator: "; ")
     Block.row("bounds", bounds.isEmpty ? "the model's own constants" : bounds)
     SpecResult.totals(of: records.map(\.specs)).briefRows
     Block.texts(cases.flatMap(\.record.texts))
@@ -180,7 +178,7 @@ package struct CheckSummary: Sendable {
       "not covered",
       untried + ["larger bounds"], lines: lines)
     Block.list(
-      "limits", records.flatMap(\.withheld).map(\.withheld.reworded).withoutDuplicates,
+      "limits", records.flatMap { $0.withheld.map($0.text) }.withoutDuplicates,
       separator: "; ",
       lines: lines)
     Block.list(
@@ -194,9 +192,10 @@ package struct CheckSummary: Sendable {
     }.compactMap(\.premise)
     // A longer premise has a clause about its own property, such as why that is inconclusive.
     let clauses = premises.sorted { $0.count > $1.count }.flatMap { $0.split(separator: "; ") }
+    let hasProof: Bool = reports.contains { $0.record.isMet && $0.violations.isEmpty }
     Block.list(
       "premise", clauses.map { String($0).reworded }.withoutDuplicates, separator: "; ",
-      lines: open.isEmpty ? lines : 3)
+      lines: hasProof ? .max : open.isEmpty ? lines : 3)
     records.map(\.faultScope).rows(assumingIn: lines)
   }
 
@@ -272,7 +271,9 @@ extension ModelCheckReport {
             ?? ", until the search stopped")
       ]
     }
-    let faults = record.bounds.filter { $0.value > 0 }.compactMap { name, count in
+    let repeatsAny: Bool = record.coversAnyDelivery && record.prefix == nil
+    let budgets = record.bounds.filter { $0.value > 0 && !(repeatsAny && $0.name == "duplicate") }
+    let faults = budgets.compactMap { name, count in
       record.fault(of: name).map { NumberFormat.pluralised(count, $0, $1) }
     }
     let active = record.byzantine.filter { !record.silent.contains($0) }

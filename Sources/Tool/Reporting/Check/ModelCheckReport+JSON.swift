@@ -38,6 +38,9 @@ extension ModelCheckReport {
       "memory": memory, "figures": record.figures, "unchecked": record.unexplored,
       "case": record.caseName, "met": record.isMet, "spec": record.specs.summaryJSON,
       "notChecked": record.unchecked,
+      "parameters": JSONObject(record.parameters) { ($0.name, $0.value) }.only(
+        if: !record.parameters.isEmpty),
+      "stake": record.stake.only(if: !record.stake.isEmpty),
       "faultModel": (record.faultScope.assumes.isEmpty ? nil : record.faultScope).unlessNil,
     ]
   }

@@ -31,7 +31,12 @@ package struct ModelCheckReport: Sendable {
 
   /// The first line of a report: the subject, and whether its expectations are met.
   package var headline: String {
-    let reason = record.outcome == .inconclusive ? ": \(record.unchecked[0].reason)" : ""
+    let isNarrowProof: Bool =
+      record.isMet && violations.isEmpty && !record.faultScope.untried.isEmpty
+      && record.properties.contains { $0.verdict == .holds }
+    let reason: String =
+      record.outcome == .inconclusive
+      ? ": \(record.unchecked[0].reason)" : isNarrowProof ? ": a proof \([record].proofScope)" : ""
     let word = record.outcome.word(showsFailure: !violations.isEmpty)
     return "\(word) \(subject)\(reason)".printable()
   }
@@ -97,7 +102,7 @@ package struct ModelCheckReport: Sendable {
   var hints: [String] {
     guard record.outcome == .inconclusive else { return [] }
     var hints = unstatedLimits.map {
-      "Not covered: \($0.withheld.reworded). To get a verdict, \($0.hint ?? "")."
+      "Not covered: \(record.text(of: $0)). To get a verdict, \($0.hint ?? "")."
     }
     let open = record.properties.filter(\.isUndecided)
     for property in open where record.unexplored.contains(property.name) {
@@ -169,6 +174,7 @@ package struct ModelCheckReport: Sendable {
     let bounds =
       record.bounds.map { "\($0.name)=\($0.value)" }
       + (record.network.map { ["network=\($0)"] } ?? [])
+      + record.givenValues.map { "\($0.name)=\($0.value)" }
     Block.row("properties", record.properties.map(\.verdict).countsText)
     Block.row("tested", testedByWalks.joined(separator: ", "))
     Block.row("NOT checked", record.unexplored.joined(separator: ", "))
@@ -180,7 +186,7 @@ package struct ModelCheckReport: Sendable {
     Block.row("Byzantine", record.byzantine.joined(separator: ", "))
     Block.texts(record.texts)
     [record.faultScope].rows
-    Block.rows("limits", record.withheld.map { "\($0.field): \($0.withheld.reworded)" })
+    Block.rows("limits", record.withheld.map { "\($0.field): \(record.text(of: $0))" })
     let delivery =
       "; with any loss, duplication and order" + (record.prefix == nil ? "" : " after the prefix")
     Block.rows(

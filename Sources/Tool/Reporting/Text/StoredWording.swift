@@ -22,7 +22,11 @@ private let printedPhrases: [(stored: String, printed: String)] = [
     "a limit has cut a run before the formula was settled",
     "a limit ended a run before the formula was decided"
   ),
-  ("a sample of merged states agrees", "a sample of merged states confirms this"),
+  (
+    "description of its state is complete",
+    "description of its state is complete (a global or an omitted field can hide a bug)"
+  ),
+  ("a sample of merged states agrees", "only a sample of merged states was tested for this"),
   // The meaning of a property.
   ("requires: A lemma: ", "requires: "),
   // The fault model.

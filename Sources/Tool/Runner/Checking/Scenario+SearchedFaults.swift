@@ -13,7 +13,7 @@ extension Scenario {
     let budgets = check.budgets
     if faultModel.links != .reliable, check.network != .set, nodeCount > 1 {
       compare("loss", isAllowed: true, isSearched: budgets.drop > 0)
-      if faultModel.links == .fairLossy {
+      if check.linksMayDuplicate {
         compare("duplication", isAllowed: true, isSearched: budgets.duplicate > 0)
       }
     }

@@ -202,6 +202,8 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     record.variant = scenario.variant.base.rawValue
     record.caseName = input.hasSingleCase ? nil : input.cases[0].name
     record.settings = settings
+    record.parameters = scenario.writtenParameters.map { ($0.name, $0.value) }
+    record.stake = scenario.cluster.stake
     let named = chosenProperties + scenario.namedProperties
     for index in record.properties.indices {
       record.properties[index].isNamed = named.contains(record.properties[index].name)

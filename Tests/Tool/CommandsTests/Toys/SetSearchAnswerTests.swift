@@ -27,10 +27,10 @@ struct SetSearchAnswerTests: SmallSearches {
     let rows: [(Tally.Mode, cause: String)] = [(.upToThree, "P "), (.each, "go")]
     for (mode, cause) in TestScale.sample(rows, quick: 1) {
       let system = SystemEntry.toy(Tally(mode: mode))
-      let json = try both(.met, system, "n: 3")
+      let json = try both(.met, system, "n: 3\ncheck: {budgets: {duplicate: 0}}")
       expect(json, "coversAnyDelivery", ["false"])
       expect(json, "searchNotes.*", names: cause)
-      try save(bench(system, "n: 3\ncheck: {budgets: {duplicate: 1}, reduce: sets}"))
+      try save(bench(system, "n: 3\ncheck: {reduce: sets}"))
     }
     let counting = try both(.met, .toy(ReadAndWrite()), "n: 2")
     expect(counting, "searchNotes.*", names: "ack")
@@ -38,7 +38,7 @@ struct SetSearchAnswerTests: SmallSearches {
 
   @Test("No duplicate beyond the budget exercises a property that should be vacuous")
   func vacuous() throws {
-    let fields = "n: 3\ncheck: {expect: {P: vacuous}, reduce: sets}"
+    let fields = "n: 3\ncheck: {budgets: {duplicate: 0}, expect: {P: vacuous}, reduce: sets}"
     try check(.met, .toy(Tally(mode: .upToThree)), fields, "G (bad -> good)")
   }
 

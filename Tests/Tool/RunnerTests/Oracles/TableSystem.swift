@@ -179,7 +179,7 @@ struct Table: Canonical {
     check:
       network: \(isFIFO ? "fifo" : "bag")
       timers: \(timers)
-      budgets: {crash: \(crashes), restart: \(restarts), drop: \(drops)}
+      budgets: {crash: \(crashes), restart: \(restarts), drop: \(drops), duplicate: 0}
     formulas:
     """ + formulas.enumerated().map { "\n  P\($0): \"\($1)\"" }.joined()
   }

@@ -11,6 +11,7 @@ seeds: 1..20
 # Can three competing proposers choose two values? With `--set mutant=proposesOwn`, they can.
 check:
   with: {properties: [Agreement]}
+  budgets: {duplicate: 0}  # One duplicate gives more than four times as many states.
   timers: 0
   slowWrites: false
   reduce: sets
