@@ -6,7 +6,9 @@ struct PartMeter {
   typealias Request = PerformanceMeter.Request
 
   private var plan: PartPlan
-  private(set) var latency: LatencyRecord
+  private var latency: LatencyRecord
+  /// The ages, when the next fault began, of the requests that have ended after that.
+  private var cutAges: [UInt64] = []
   private var availability: AvailabilityTracker
   /// The open requests of the part's clients, of all times and kinds.
   private var open = 0
@@ -18,6 +20,8 @@ struct PartMeter {
     availability = AvailabilityTracker(from: max(plan.part.from, start), until: plan.part.until)
   }
 
+  var name: String { plan.part.name }
+
   private func hasClient(_ host: Int) -> Bool { plan.clients?.contains(NodeID(host)) ?? true }
 
   private func hasKind(of request: Request) -> Bool {
@@ -25,7 +29,7 @@ struct PartMeter {
   }
 
   /// Whether a request that has ended at this time, or is still open then, belongs to the part.
-  func includes(_ request: Request, at end: UInt64) -> Bool {
+  private func includes(_ request: Request, at end: UInt64) -> Bool {
     let from: UInt64 = plan.part.from.microseconds
     let until: UInt64 = plan.part.until.microseconds
     return switch plan.part.kind {
@@ -35,6 +39,31 @@ struct PartMeter {
     case .group, .region: hasClient(Int(request.host))
     case .request: hasKind(of: request)
     }
+  }
+
+  /// The age of a request at the end of a part between two faults; nil unless it is open then.
+  private func cutAge(of request: Request, endingAt end: UInt64) -> UInt64? {
+    let until: UInt64 = plan.part.until.microseconds
+    guard !plan.part.canHaveUnfinished, until <= end, plan.part.from <= Ticks(request.due),
+      request.due < until
+    else { return nil }
+    return until - request.due
+  }
+
+  /// The latencies of the part, with those of the requests that are open at the end of the run.
+  ///
+  /// A fault always finds some requests on their way. Those are ordinary samples. Only one that
+  /// has waited longer than every answered one is unfinished, and so leaves the bounds open.
+  func latency(withOpen requests: [Request], at end: UInt64) -> LatencyRecord {
+    var all: LatencyRecord = latency
+    let longest: UInt64 = latency.histogram.max ?? 0
+    for age in cutAges + requests.compactMap({ cutAge(of: $0, endingAt: end) }) {
+      if age <= longest { all.histogram.record(age) } else { all.unfinished.record(age) }
+    }
+    for request in requests where includes(request, at: end) {
+      all.unfinished.record(end - request.due)
+    }
+    return all
   }
 
   mutating func recordRequest(of host: Int, at due: UInt64) {
@@ -50,6 +79,7 @@ struct PartMeter {
     guard hasClient(Int(request.host)) else { return }
     open -= 1
     if includes(request, at: now) { plan.part.rejected += 1 }
+    if let age = cutAge(of: request, endingAt: now) { cutAges.append(age) }
   }
 
   /// The flags say whether the whole run counts it for its latency, and for its throughput.
@@ -65,6 +95,7 @@ struct PartMeter {
       availability.recordCompletion(at: Ticks(now), othersWait: open > 0)
     }
     if isSample, includes(request, at: now) { latency.histogram.record(now - request.due) }
+    if isSample, let age = cutAge(of: request, endingAt: now) { cutAges.append(age) }
     if isInWindow, plan.part.from <= Ticks(now), Ticks(now) < plan.part.until {
       plan.part.completed += 1
     }

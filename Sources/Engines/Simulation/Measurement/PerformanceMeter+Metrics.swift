@@ -148,7 +148,7 @@ extension PerformanceMeter {
     outages.write(to: &measured, waitingSince: wait.open > 0 ? Ticks(wait.since) : nil)
     for operation in operations {
       // A scenario cannot know a name that its system does not declare.
-      let isTaken = parts.contains { $0.latency.stage == operation.key }
+      let isTaken = parts.contains { $0.name == operation.key }
       var timeline = operation.value.timeline
       timeline.name = operation.key + (isTaken ? "-measured" : "")
       var record = LatencyRecord(stage: timeline.name, histogram: operation.value.latencies)
@@ -172,7 +172,7 @@ extension PerformanceMeter {
 
   /// Adds the unfinished requests to the stages, and writes the timeline and the parts' latencies.
   private func writeRequestLatencies(of measured: inout Measurements) {
-    measured.details = parts.map(\.latency)
+    var unanswered: [Request] = []
     var timeline = timeline
     let unreported = nodes.indices.flatMap { host in
       nodes[host].unreported.map { Request(due: $0, sent: $0, host: UInt16(host)) }
@@ -189,10 +189,9 @@ extension PerformanceMeter {
         request.kind = plan.kind(ofUnsent: unsent, at: Int(request.host))
         unsent += 1
       }
-      for index in parts.indices where parts[index].includes(request, at: end) {
-        measured.details[index].unfinished.record(age)
-      }
+      unanswered.append(request)
     }
+    measured.details = parts.map { $0.latency(withOpen: unanswered, at: end) }
     measured.timelines = timeline.series.windows.isEmpty ? [] : [timeline]
   }
 

@@ -9,11 +9,11 @@ package struct RunPart: Canonical {
   /// What decides whether a request belongs to a part.
   @Canonical
   package enum Kind: String, CaseIterable, Canonical {
-    /// It began and ended between the previous fault and this one.
+    /// It was due between the previous fault and this one.
     case before
     /// It was open at any time while the fault lasted.
     case during
-    /// It began and ended between this fault and the next one.
+    /// It was due between this fault and the next one.
     case after
     /// It was due in a stage of its client's load.
     case stage
@@ -55,7 +55,7 @@ package struct RunPart: Canonical {
   /// Whether it stands for less than the whole run.
   package var isTimed: Bool { from > .zero || until != .never }
 
-  /// A request that is still open when the next fault begins belongs to that fault's part.
+  /// False if the next fault ends the part. A request that is open then counts with its age.
   package var canHaveUnfinished: Bool { until == .never || kind != .before && kind != .after }
 
   /// Completed requests per thousand seconds; nil if none of its time was measured.

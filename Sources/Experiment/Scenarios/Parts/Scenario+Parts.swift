@@ -154,7 +154,7 @@ extension ScenarioValidator {
       if let found = parts.first(where: { $0.name == part.name }) {
         guard figure.name.hasSuffix(".censored"), !found.canHaveUnfinished else { continue }
         context.report(
-          .noEffect, part.value, "'\(part.name)' has only requests that end before the next fault",
+          .noEffect, part.value, "'\(part.name)' follows its requests only until the next fault",
           hint: "bound the unfinished requests during that fault, or those of the whole run")
         continue
       }

@@ -38,11 +38,13 @@ struct PartRecountTests {
 
     func includes(_ request: Request) -> Bool {
       switch self {
-      case .between: request.due >= time.lowerBound && request.endInRun < time.upperBound
       case .during: request.due < time.upperBound && request.endInRun >= time.lowerBound
-      case .stage, .named: time.contains(request.due)
+      case .between, .stage, .named: time.contains(request.due)
       }
     }
+
+    /// The time until which it follows its requests.
+    var horizon: Int { if case .between = self { time.upperBound } else { never } }
   }
 
   /// A write takes longer than a read.
@@ -144,8 +146,9 @@ struct PartRecountTests {
     let name = json.texts(at: "name").joined()
     let pool = if case .named = part { all.filter { $0.names.contains(name) } } else { all }
     let own = pool.filter(part.includes)
-    let times = own.map { $0.endInRun - $0.due }.sorted()
-    let unfinished = own.count { $0.end == Self.never }
+    let times = own.map { min($0.endInRun, part.horizon) - $0.due }.sorted()
+    let longest = own.filter { $0.end < part.horizon }.map { $0.end - $0.due }.max() ?? 0
+    let unfinished = own.count { $0.end >= part.horizon && part.horizon - $0.due > longest }
     let completed = pool.count { part.time.contains($0.end) }
     let endOfLoad = report.integer("load.window.untilUs") ?? 0
     let time = min(part.time.upperBound, endOfLoad) - part.time.lowerBound
@@ -185,6 +188,24 @@ struct PartRecountTests {
         recount(json, of: report, part, all, seed: seed)
       }
     }
+  }
+
+  @Test("A request that is open at a fault counts before it, and only a late one breaks a bound")
+  func openAtFault() throws {
+    let fields = """
+      n: 1
+      regions: {replicas: [us-east-1], clients: [us-east-1, eu-west-1]}
+      links: {firewall: {from: eu-west-1, loss: 100 %}}
+      clients: {count: 2, lanes: 50, load: {rate: 20/s}}
+      pauses: [{node: replica 0, at: 1001 ms, until: 1100 ms}]
+      duration: 2 s
+      expect: {before-pause.max: at most 300 ms}
+      """
+    let bench = try Workbench(store, fields)
+    let served = try bench.expect(.met, "run", "--set", "links=off")
+    let unserved = try bench.expect(.unmet, "run")
+    #expect(served.texts(at: "cases.0.figures.*.met") == ["true"])
+    #expect(unserved.integer("cases.0.latencyUs.before-pause.max") ?? 0 > 900_000)
   }
 
   @Test("Requests that were never sent count for their kinds")
