@@ -23,6 +23,13 @@ package struct Symptom: Canonical {
     self.init(property: property, verdict: result.verdict, signature: result.violation?.signature)
   }
 
+  /// False for a panic or an exit without a frame of the user's code. Many bugs can share that.
+  package var namesOneBug: Bool {
+    guard let signature else { return true }
+    let isEnding: Bool = signature.hasPrefix("the program ") || signature.hasPrefix("your program ")
+    return !isEnding && !signature.hasSuffix(" (\(Panic.unknownPlace))")
+  }
+
   /// The property and the signature.
   package var title: String { property + (signature.map { ": " + $0 } ?? "") }
 }
@@ -45,6 +52,9 @@ package struct Panic: Canonical {
 
   /// The name of the property that a panic violates.
   package static let property = "NoPanic"
+
+  /// The statement of a frame that stands for a whole program or thread.
+  package static let unknownPlace: String = "end"
 
   /// The message for the reader. It may have values that differ from run to run.
   package let text: String

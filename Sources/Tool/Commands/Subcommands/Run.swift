@@ -163,10 +163,16 @@ struct RunCommand {
     if run.input.bug?.isKnown == true, report.isMet, report.cases[0].mainFailure == nil {
       console.writeErrorLine(
         "note: if you have fixed \(run.input.path), write 'known: false' there")
-    } else if run.input.bug?.isKnown == true, report.outcome == .unmet, report.furtherSeeds != nil {
-      console.writeErrorLine(
-        "note: \(run.input.path) is marked as known, but this failure has another symptom or needs other "
-          + "faults; if it is the same bug, hunt and save it again")
+    } else if let bug = run.input.bug, bug.isKnown, report.outcome == .unmet,
+      report.furtherSeeds != nil
+    {
+      let reason: String =
+        bug.symptom.namesOneBug
+        ? "this failure has another symptom or needs other faults; if it is the same bug, hunt "
+          + "and save it again"
+        : "its symptom names none of your code, so it would hide other bugs; fix it, or let the "
+          + "program print a traceback"
+      console.writeErrorLine("note: \(run.input.path) is marked as known, but " + reason)
     }
     if let failure = report.childFailure {
       diagnostics += RunFailure.trap(failure).writeDiagnostics(console).diagnostics

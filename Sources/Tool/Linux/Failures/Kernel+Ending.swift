@@ -100,7 +100,7 @@ extension Kernel {
 
   /// Without a frame, a failure's whole text would be its signature.
   private var lastFrame: StackFrame {
-    StackFrame(function: memory.executable.lastName, place: "end")
+    StackFrame(function: memory.executable.lastName, place: Panic.unknownPlace)
   }
 
   /// Ends the step with a panic. Then the node goes on, as it would on Linux.
@@ -124,6 +124,10 @@ extension Kernel {
     if frames.isEmpty {
       frames = inspector.frames(of: current)
       if signal != nil || line == nil { text += Self.place(frames) }
+      // All failures of a script end in the same functions of its interpreter.
+      if Traceback.isInterpreter(memory.executable.lastName) {
+        frames = message.isEmpty ? [] : evidence.log.scriptFrames(at: clock.now)
+      }
     }
     if frames.isEmpty { frames = [lastFrame] }
     var failure: Ending = Ending(

@@ -56,6 +56,19 @@ package struct RecentLog {
     }
   }
 
+  /// The frames of a script that has just failed.
+  package func scriptFrames(at now: Int) -> [StackFrame] {
+    guard let end = lines.last?.time, now - end <= Self.maxAge else { return [] }
+    let last = lines.suffix(Self.maxLines).filter { end - $0.time <= Self.instant }
+    return Traceback.frames(in: last.map { $0.bytes.text() })
+  }
+
+  private static func isOwnLine(_ line: String) -> Bool { line.first?.isWhitespace == false }
+
+  static func namesError(_ line: String) -> Bool {
+    isOwnLine(line) && errorWords.contains { line.lowercased().contains($0) }
+  }
+
   /// The last line that names an error, or else the last one that is no part of a usage text.
   ///
   /// - Parameter isExit: A program may work on for a while before it exits, but a signal is sudden.
@@ -64,14 +77,10 @@ package struct RecentLog {
     func texts(within age: Int) -> [String] {
       lines.suffix(Self.maxLines).filter { now - $0.time <= age }.map { $0.bytes.text() }
     }
-    func isOwnLine(_ line: String) -> Bool { line.first?.isWhitespace == false }
-    func namesError(_ line: String) -> Bool {
-      isOwnLine(line) && Self.errorWords.contains { line.lowercased().contains($0) }
-    }
     let recent: [String] = texts(within: isExit ? Self.maxAge : Self.instant)
-    guard let index = recent.lastIndex(where: namesError) else {
+    guard let index = recent.lastIndex(where: Self.namesError) else {
       let last: [String] = isExit ? texts(within: Self.instant) : []
-      return last.prefix { !$0.lowercased().hasPrefix("usage") }.last(where: isOwnLine)
+      return last.prefix { !$0.lowercased().hasPrefix("usage") }.last(where: Self.isOwnLine)
     }
     // C++ gives the message on the next line.
     let isContinued: Bool =

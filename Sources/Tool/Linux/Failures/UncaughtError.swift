@@ -50,7 +50,7 @@ struct UncaughtError {
     if let rustPlace { return [rustPlace] }
     // The frames of Java's own library begin with the name of their module.
     let calls = cause.compactMap { $0.wholeMatch(of: /\tat ([^\s\/(]+)\((.*)\)/) }
-    if calls.isEmpty { return [StackFrame(function: "thread", place: "end")] }
+    if calls.isEmpty { return [StackFrame(function: "thread", place: Panic.unknownPlace)] }
     return calls.enumerated().map {
       StackFrame(function: String($1.1), place: $0 == 0 ? String($1.2) : "call")
     }
