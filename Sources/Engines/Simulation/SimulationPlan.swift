@@ -87,6 +87,8 @@ public struct SimulationPlan: Sendable {
   /// Receives each trace entry before the node's step runs, so it sees an event on which the node
   /// traps. The entries are then not stored in ``Simulator/captured``.
   package var onEvent: (@Sendable (TraceEntry) -> Void)?
+  /// The event on which a node is known to trap. The run ends there, without that node's step.
+  package var trappingStep: UInt64?
   /// A scripted order of events, which replaces ordering by time.
   public var schedule: Schedule?
   /// The nodes between which the links are connections, if the system has those.

@@ -60,6 +60,11 @@ extension Simulator {
     eventBudget = 0
   }
 
+  func stopAtNodeFailure() {
+    exceededLimit = .nodeFailure
+    eventBudget = 0
+  }
+
   var eventsInThisInstant: UInt64 { max(recorder.events, instant.firstEvent) - instant.firstEvent }
 
   /// Returns the reason why the run ends although the event queue is not empty.

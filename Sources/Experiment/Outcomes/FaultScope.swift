@@ -11,9 +11,12 @@ package struct FaultScope: Canonical {
   package var untried: [String] = []
   /// For a stall, the fault that it needs, and the assumption that excludes this fault.
   package var causeOfStall: String?
+  /// The failures of a program that violate no property by themselves, as noun phrases.
+  package var unseen: [String] = []
 
-  package init(assumes: String = "", beyond: [String] = []) {
+  package init(assumes: String = "", beyond: [String] = [], unseen: [String] = []) {
     self.assumes = assumes
     self.beyond = beyond
+    self.unseen = unseen
   }
 }

@@ -3,6 +3,9 @@ import NocturneDeterminism
 /// A runtime error that ended a run, such as an index out of range or a failed precondition.
 @Canonical
 public struct RuntimeFailure: CustomStringConvertible, Error, Canonical {
+  /// The name under which it is reported. No scenario lists this property.
+  package static let property: String = "NoTrap"
+
   public var seed: UInt64
   /// The event that was being handled; nil before the first one.
   package var event: TraceEntry?
@@ -10,6 +13,10 @@ public struct RuntimeFailure: CustomStringConvertible, Error, Canonical {
   public var replay = ""
   /// Set if the child process of `--node` failed; nil for a trap in Swift code.
   public var child: ChildFailure?
+  /// Swift's message for a trap, if it has one.
+  package var message: String?
+  /// The lines of the trap and of its callers, such as `Replica.swift:15`.
+  package var places: [String] = []
 
   package init(seed: UInt64, event: TraceEntry?, child: ChildFailure? = nil) {
     self.seed = seed
@@ -22,9 +29,17 @@ public struct RuntimeFailure: CustomStringConvertible, Error, Canonical {
       let place = event.map { "at step \($0.step) of seed \(seed) (\($0.node): \($0.input))" }
       return "\(child.summary), \(place ?? "in seed \(seed)")"
     }
-    guard let event else { return "seed \(seed) trapped at an unknown step" }
-    return
-      "\(event.node) trapped at step \(event.step) of seed \(seed), on the input: \(event.input)"
+    return sentence(at: event.map { " at step \($0.step) of seed \(seed)" } ?? "")
+  }
+
+  /// The description without the step and the seed.
+  package var explanation: String { sentence(at: "") }
+
+  private func sentence(at moment: String) -> String {
+    let place: String = places.isEmpty ? "" : " in " + places.joined(separator: " < ")
+    let cause: String = message == nil && places.isEmpty ? "" : " (\(message ?? "a trap")\(place))"
+    guard let event else { return "seed \(seed) trapped at an unknown step" + cause }
+    return "\(event.node) trapped\(moment), on the input: \(event.input)" + cause
   }
 }
 

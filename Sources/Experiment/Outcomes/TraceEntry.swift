@@ -37,8 +37,9 @@ package struct TraceEntry: Canonical {
   package var sends: [SentMessage] = []
   /// The writes that the step began, if values were recorded.
   package var writes: [BegunWrite] = []
-  /// The timers that the step set or cancelled, if values were recorded.
+  /// The timers that the step set, and the running ones that it cancelled, if values were recorded.
   package var timers: [String] = []
+  package var cancelledTimers: [String] = []
   /// The event's direct predecessors in the happens-before relation, if they were recorded.
   package var causes: CausalHistory.DirectCauses?
   /// Whether the event delivers a message from a Byzantine node.

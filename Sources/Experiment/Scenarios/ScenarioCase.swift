@@ -54,7 +54,7 @@ public struct ScenarioCase: Sendable {
     {
       times.append(Named("links.default.delay", "0 ms"))
     }
-    if tree["costs"] == nil, scenario.classes.isEmpty,
+    if tree["costs"] == nil, scenario.classes.isEmpty, !scenario.names.declared.computesInNoTime,
       scenario.costs.allSatisfy({ $0.value == .zero })
     {
       times.append(Named("costs", "0 ms"))

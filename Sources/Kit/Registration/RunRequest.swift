@@ -31,6 +31,10 @@ package struct RunRequest: Sendable {
   package var keepsValues = false
   /// Whether the run finds `RunOutcome.lastNewFacts` within `captured`.
   package var findsLastNewFacts = false
+  /// Whether the run finds `RunOutcome.waitingTasks` at its end.
+  package var listsWaitingTasks: Bool = false
+  /// See `SimulationPlan.trappingStep`.
+  package var trappingStep: UInt64?
   /// Whether the causes of all events are recorded.
   package var isJournalled = false
   /// If set, only this property is checked, and its violation ends the run.
@@ -91,10 +95,12 @@ package struct RunOutcome: Sendable {
   package var stores: [String] = []
   /// For each proposition, the last step at which it held for new values.
   package var lastNewFacts = OrderedMap<String, RunPosition>()
-  /// The signature of the first panic, abort or hang of a child process, at any node.
+  /// The signature of the first panic, abort or hang of a child process, or the line of a trap.
   package var panic: String?
   /// The digest of each real file that a binary has loaded, by its path.
   package var loadedFiles: [Named<String>] = []
+  /// For each node in async Swift, the place at which each of its tasks waits.
+  package var waitingTasks: [(node: NodeID, places: [String])] = []
   /// Whether there were panics, and all were in Byzantine nodes.
   package var hasOnlyByzantinePanics = false
   /// The failure of ``RunRequest/property`` in the system's own terms, such as a ledger's events.

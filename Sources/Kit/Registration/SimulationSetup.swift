@@ -102,6 +102,7 @@ struct SimulationSetup<N: Node> {
     plan.isStopped = request.isStopped
     plan.stream = request.stream
     plan.onEvent = request.onEvent
+    plan.trappingStep = request.trappingStep
     // After its violation, a saved failure may keep the broken nodes busy for ever.
     plan.stopsAtViolation = request.property != nil || scenario.bug != nil
     plan.known = request.known

@@ -14,6 +14,9 @@
 #ifdef __linux__
 #include <sys/prctl.h>
 #endif
+#ifdef __GLIBC__
+#include <execinfo.h>
+#endif
 
 // MARK: Interrupts
 
@@ -80,13 +83,32 @@ int nocturne_interrupted(void) { return interrupt_signal; }
 static _Thread_local const char *volatile trap_label;
 static struct sigaction previous_actions[NSIG];
 static int trap_pipe = -1;
-static bool wants_backtrace = true;
+static bool wants_backtrace = true, wants_site;
+
+// Writes the two innermost addresses in the program's own code, below the handler of the signal.
+static void write_site(void) {
+  uint64_t site[NOCTURNE_TRAP_SITE_BYTES / sizeof(uint64_t)] = {0};
+#ifdef __GLIBC__
+  extern char __executable_start, etext;
+  void *frames[32];
+  size_t found = 0;
+  bool is_below_handler = false;
+  for (int i = 0, count = backtrace(frames, 32); i < count && found < 2; i++) {
+    char *address = frames[i];
+    bool is_own = &__executable_start <= address && address < &etext;
+    if (is_own && is_below_handler) site[found++] = (uintptr_t)address;
+    is_below_handler |= !is_own;
+  }
+#endif
+  (void)!write(trap_pipe, site, sizeof site);
+}
 
 // Reports the label and lets the process die. It never resumes Swift code.
 static void on_trap(int number) {
   char *label = (char *)trap_label;
   if (label != NULL && trap_pipe >= 0) {
     (void)!write(trap_pipe, label, strlen(label) + 1);
+    if (wants_site) write_site();
     if (!wants_backtrace) _exit(1);
   } else if (label != NULL) {
     char prefix[] = "error: trapped in: ";
@@ -145,13 +167,14 @@ void nocturne_become_worker(pid_t parent, int pipe, bool backtrace) {
 #endif
 }
 
-pid_t nocturne_fork_probe(int pipe) {
+pid_t nocturne_fork_probe(int pipe, bool details, bool backtrace) {
   pid_t parent = getpid(), child = fork();
   if (child != 0) return child;
   int null = open("/dev/null", O_WRONLY);
   dup2(null, 1);
-  dup2(null, 2);
+  dup2(details ? pipe : null, 2);
   dup2(null, trap_pipe);
-  nocturne_become_worker(parent, pipe, false);
+  wants_site = details;
+  nocturne_become_worker(parent, pipe, backtrace);
   return 0;
 }

@@ -16,9 +16,11 @@ import Synchronization
 package enum Traps {
   private static let trappedLabels = Mutex<Set<String>>([])
   private static let usesProbes = Atomic(false)
+  /// What Swift has printed for the trap at each site. A backtrace takes seconds.
+  private static let backtraces = Mutex<[[UInt8]: String]>([:])
 
   /// Forking is safe only while the process has a single thread.
-  private static var canProbe: Bool {
+  package static var canProbe: Bool {
     usesProbes.load(ordering: .relaxed) && Thread.liveCount.load(ordering: .relaxed) == 0
   }
 
@@ -58,23 +60,35 @@ package enum Traps {
     }
   }
 
-  /// Runs `body` in a forked child, and returns the last bytes that it recorded before it trapped.
+  /// Runs `body` in a forked child, and returns its trap with the last bytes that it has recorded.
   ///
   /// Returns nil if it does not trap, or if this process cannot fork safely.
-  package static func lastRecordBeforeTrap(
-    in body: (_ record: @escaping @Sendable ([UInt8]) -> Void) -> Void
-  ) -> [UInt8]? {
-    guard canProbe else { return nil }
-    let probe = ForkedTrapProbe {
-      // Safe: every label here comes from strdup, and is freed only after it is replaced.
-      unsafe nocturne_set_trap_label(strdup(""))
-      body { bytes in
-        let old = unsafe nocturne_trap_label()
-        unsafe nocturne_set_trap_label(strdup(Data(bytes).base64EncodedString()))
-        unsafe free(UnsafeMutablePointer(mutating: old))
-      }
+  package static func findTrap(in body: (_ record: @escaping @Sendable ([UInt8]) -> Void) -> Void)
+    -> (lastRecord: [UInt8], site: TrapSite)?
+  {
+    func probe(backtrace: Bool) -> [UInt8] {
+      ForkedTrapProbe(details: true, backtrace: backtrace) {
+        // The line break parts a label from what Swift has printed before it.
+        // Safe: every label here comes from strdup, and is freed only after it is replaced.
+        unsafe nocturne_set_trap_label(strdup("\n"))
+        body { bytes in
+          let old = unsafe nocturne_trap_label()
+          unsafe nocturne_set_trap_label(strdup("\n" + Data(bytes).base64EncodedString()))
+          unsafe free(UnsafeMutablePointer(mutating: old))
+        }
+      }?.waitForOutput() ?? []
     }
-    return probe?.waitForTrap().flatMap { Data(base64Encoded: $0) }.map(Array.init)
+    guard canProbe, case let output = probe(backtrace: false),
+      case let end = output.count - Int(NOCTURNE_TRAP_SITE_BYTES) - 1, end > 0, output[end] == 0
+    else { return nil }
+    let text: String = String(decoding: output[..<end], as: UTF8.self)
+    let lines: [Substring] = text.split(separator: "\n", omittingEmptySubsequences: false)
+    let key: [UInt8] = Array(output[end...])
+    let backtrace: String =
+      backtraces.withLock { $0[key] } ?? String(decoding: probe(backtrace: true), as: UTF8.self)
+    backtraces.withLock { $0[key] = backtrace }
+    let record: Data? = lines.last.flatMap { Data(base64Encoded: String($0)) }
+    return (record.map(Array.init) ?? [], TrapSite(printed: lines.dropLast(), backtrace: backtrace))
   }
 }
 
@@ -83,10 +97,10 @@ private struct ForkedTrapProbe {
   private let process: pid_t
   private let pipe: Pipe
 
-  init?(_ body: () -> Void) {
+  init?(details: Bool = false, backtrace: Bool = false, _ body: () -> Void) {
     guard let pipe = try? Pipe("probe") else { return nil }
     self.pipe = pipe
-    process = nocturne_fork_probe(pipe.writing)
+    process = nocturne_fork_probe(pipe.writing, details, backtrace)
     if process == 0 {
       body()
       _exit(0)
@@ -98,5 +112,16 @@ private struct ForkedTrapProbe {
   func waitForTrap() -> String? {
     defer { if process > 0 { _ = Subprocess.wait(for: process) } }
     return pipe.drainMessages().first
+  }
+
+  /// Waits for the process to end, and returns the end of what it has written.
+  func waitForOutput() -> [UInt8] {
+    defer { if process > 0 { _ = Subprocess.wait(for: process) } }
+    defer { pipe.closeBothEnds() }
+    var bytes: [UInt8] = []
+    while let chunk = try? FileSystem.readChunk(pipe.reading) {
+      bytes = bytes.suffix(1 << 16) + chunk
+    }
+    return bytes
   }
 }

@@ -38,6 +38,15 @@ package final class Debugger: Inspector {
     stacks.frames(at: addresses.map { ($0.bounded - 1).bounded }, in: memory)
   }
 
+  package func waitingTasks(in memory: Memory) -> [String] {
+    guard let metadata = stacks.address(of: SwiftTasks.metadataVariable, in: memory) else {
+      return []
+    }
+    return SwiftTasks.stacks(in: memory, metadata: (try? memory.word(at: metadata)) ?? 0)
+      .map { stacks.lines(resumingAt: $0, in: memory).joined(separator: " < ") }
+      .filter { !$0.isEmpty }
+  }
+
   package func listen(at path: String) -> Bool {
     connection = GDBConnection(at: path)
     return connection != nil

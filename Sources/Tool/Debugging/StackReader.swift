@@ -33,6 +33,8 @@ struct StackReader {
   private static let loopOfMainThread: String = adapter + "MainQueue.serve"
 
   private var libraries: [Library] = []
+  /// By the path of their file.
+  private var lineTables: [String: LineTable] = [:]
 
   mutating func frames(of thread: GuestThread) -> [StackFrame] {
     let (places, hasOverflowed) = places(of: thread)
@@ -56,6 +58,40 @@ struct StackReader {
       if frames.last != frame { frames.append(frame) }
     }
     return frames
+  }
+
+  /// The user's `await`s in the stack of a task, such as `main.swift:42 in Register.read`.
+  mutating func lines(resumingAt addresses: [Int], in memory: Memory) -> [String] {
+    var texts: [String] = []
+    for address in addresses where texts.count < Self.maxFrames {
+      guard let (name, _) = usersFunction(at: address, in: memory), !name.hasPrefix(Self.adapter),
+        let (library, own) = find(address, in: memory)
+      else { continue }
+      let table: LineTable = lineTables[library.source.path] ?? LineTable(library.elf)
+      lineTables[library.source.path] = table
+      let end: Int = library.frames.function(at: own)?.upperBound ?? own + 1
+      // The name of a closure outside any function is only that of its module.
+      let function: String? = name.firstMatch(of: /^\w+\.(.+)/).map { String($0.1) }
+      let line: String? = table.firstLine(in: own..<max(end, own + 1)) {
+        library.frames.function(at: $0)?.lowerBound == $0
+      }
+      let text: String = [line, function].compactMap(\.self).joined(separator: " in ")
+      // Only a thunk lacks a line in a file that has some.
+      guard line != nil || table.isEmpty, !text.isEmpty, texts.last != text else { continue }
+      texts.append(text)
+    }
+    return texts
+  }
+
+  /// The address of a variable that some mapped file defines.
+  mutating func address(of name: String, in memory: Memory) -> Int? {
+    for region in memory.regions where region.protection.has(Protection.execute) {
+      guard let (library, own) = find(region.range.lowerBound, in: memory),
+        let address = library.symbols.variable(named: name)
+      else { continue }
+      return region.range.lowerBound - own + address
+    }
+    return nil
   }
 
   private mutating func usersFunction(at address: Int, in memory: Memory) -> (

@@ -5,6 +5,7 @@ import NocturneLinux
 /// The names of an ELF file's functions.
 struct SymbolTable {
   private static let entrySize: Int = 24
+  private static let variableKind: UInt8 = 1
   private static let functionKind: UInt8 = 2
 
   private var entries: Bytes = []
@@ -33,6 +34,16 @@ struct SymbolTable {
       return (Self.readable(name), start)
     }
     return nil
+  }
+
+  func variable(named name: String) -> Int? {
+    guard let names else { return nil }
+    let wanted: Bytes = name.utf8 + [0]
+    let all: Bytes = file.read(names.size, at: names.offset)
+    return stride(from: 0, through: entries.count - Self.entrySize, by: Self.entrySize).first {
+      entries[$0 + 4] & 0xF == Self.variableKind && entries.number(at: $0 + 8) != 0
+        && all.dropFirst(entries.number(at: $0, size: 4)).starts(with: wanted)
+    }.map { entries.number(at: $0 + 8).bounded }
   }
 
   /// A name as the source has it, without its parameters, and without what changes in each build.

@@ -61,12 +61,11 @@ extension NodeCommand {
   /// Paths differ between machines. So a file counts by its content, and an argument that is a
   /// path counts by its last part: it may be a plain word that some file has as its name.
   func identifyCode() throws(ChildFailure) -> [UInt8] {
-    if let binary { return (try? FileSystem.content(of: binary.target, limit: 1 << 32)) ?? [] }
+    if let binary { return LoadedFiles.content(ofNamed: binary.target) }
     let parts = words.enumerated().flatMap { index, word -> [[UInt8]] in
       guard let kind = FileSystem.kind(of: word) else { return [Array(word.utf8)] }
       let name = index == 0 ? "" : word.split(separator: "/").last ?? ""
-      let content = kind == .file ? try? FileSystem.content(of: word, limit: 1 << 30) : nil
-      return [Array(name.utf8), content ?? []]
+      return [Array(name.utf8), kind == .file ? LoadedFiles.content(ofNamed: word) : []]
     }
     let hello = try Child(self, environment: ["NOCTURNE_IDENTIFY": "1"]).hello
     let others = try roles.map { role throws(ChildFailure) in try role.command.identifyCode() }

@@ -70,6 +70,7 @@ struct ExternalSystem: Sendable {
     var outcome = try (request.specs.isEmpty ? entry : entry.checkingSpecs()).run(scenario, request)
     session.complete(&outcome.record, of: scenario)
     outcome.loadedFiles = session.binaryWatch.loadedFiles
+    if request.listsWaitingTasks { outcome.waitingTasks = session.waitingTasks() }
     let loop: String? =
       session.pausedTasks.hiddenLoop ?? session.binaryWatch.lastingSpin(in: scenario)
     if let loop, session.firstPanic == nil { outcome.record.leavePanicUndecided(loop) }
@@ -164,6 +165,15 @@ extension SystemSchema {
   fileprivate mutating func addRoles(_ hello: Hello, _ command: NodeCommand?, _ disks: NodeDisks) {
     implements.append(.roles)
     hasOnlyPackets = hello.messages == Packet.labels
+    computesInNoTime = operations.isEmpty || command?.binaryRoles.isEmpty == false
+    if hello.needsKernel {
+      unseenFailures = [
+        "the error of a task that nobody awaits; a deadlock that delays no property"
+      ]
+    }
+    if !hello.needsKernel || command?.binaryRoles.isEmpty == false {
+      unseenFailures.append("a panic that a server recovers, unless a formula forbids its log line")
+    }
     // As a default, it gets into every saved file.
     if let stamp = disks.stamp { defaults.append(Named("disks", stamp.yaml)) }
     check = { [check] scenario in

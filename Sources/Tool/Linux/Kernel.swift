@@ -148,9 +148,13 @@ package final class Kernel {
     for thread in threads where thread.wakeTime <= clock.now { thread.wake() }
   }
 
-  /// Answers the lines that ask for gdb. Returns the first other line.
+  /// Answers the lines that ask for gdb, or for the waiting tasks. Returns the first other line.
   private func serveDebugger(_ first: Bytes, signal: Int?) -> Bytes {
     var line: Bytes = first
+    while line.starts(with: LinuxBinary.tasksRequest.utf8) {
+      let places: [String] = ending == nil ? inspector.waitingTasks(in: processes[0].memory) : []
+      line = engine.channel.exchange(Bytes(JSON(list: places.map { JSON($0) }).bytes))
+    }
     while line.starts(with: #"{"debug":"#.utf8) {
       let isOpen: Bool = inspector.listen(at: JSON(trusting: line[...])["debug"]?.stringValue ?? "")
       // The engine starts gdb between these two lines.

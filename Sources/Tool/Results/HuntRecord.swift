@@ -42,6 +42,7 @@ package struct HuntRecord: Canonical {
   package var part: Shard.Part?
   /// The digest of the code; empty if the record will be neither resumed nor merged.
   package var code = ""
+  package var loaded: FileDigests = FileDigests()
   package var state: HuntState
   /// The state from which the hunt goes on; nil if it has ended.
   package var resumePoint: HuntState?

@@ -25,6 +25,7 @@ package struct Shard: Canonical {
   package var part: Part
   /// The digest of the code that made the results.
   package var code = ""
+  package var loaded: FileDigests = FileDigests()
   /// The results, by case.
   package var sums: [CaseTotals] = []
   /// Whether it has ended early. Its violations stand, but `merge` needs all its seeds.
@@ -44,6 +45,13 @@ package struct Shard: Canonical {
     sums.flatMap(\.traps).compactMap(\.child).reduce(failure == nil ? .met : .unmet) {
       $0.combined(with: ExitCode($1))
     }
+  }
+
+  /// Two machines may have made the same results from files in different places.
+  package func hasSameResults(as other: Shard) -> Bool {
+    var own: Shard = self
+    own.loaded = other.loaded
+    return own == other
   }
 
   /// This shard's seeds for a case. The assignment rotates by case, to balance the load.

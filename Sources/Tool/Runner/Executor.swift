@@ -57,6 +57,7 @@ package struct Executor: Sendable {
     return request
   }
 
+  /// A trap is an outcome only for a request that looks for one, and only on a lone thread.
   func attempt(_ scenario: Scenario, _ request: RunRequest) -> Attempt {
     var request: RunRequest = request
     request.isStopped = isStopped ?? request.isStopped
@@ -64,6 +65,10 @@ package struct Executor: Sendable {
     let label: String = isProbed ? subject : "\(subject)  # \(purpose)\(request.label)"
     func attempt() -> Attempt {
       Traps.runUnlessKnownToTrap(label) { run(scenario, request) } ?? .failure(.trap)
+    }
+    if request.property == RuntimeFailure.property, request.trappingStep == nil, Traps.canProbe {
+      guard let trap = findTrap(in: scenario, request) else { return attempt() }
+      return outcome(of: scenario, request, endingAt: trap).map(Attempt.success) ?? .failure(.trap)
     }
     if !isProbed { Traps.detectTrapsInForks { _ in _ = attempt() } }
     return attempt()
@@ -94,33 +99,49 @@ package struct Executor: Sendable {
     }
   }
 
-  /// Repeats a run that has trapped in a fork, to find the event that the node was handling.
-  func locateTrap(in scenario: Scenario, _ original: RunRequest) -> RuntimeFailure {
-    let bytes: [UInt8]? = Traps.lastRecordBeforeTrap { record in
-      var request: RunRequest = RunRequest(
-        seed: original.seed, crypto: original.crypto, captured: 1..<UInt64.max)
-      request.known = original.known
+  /// Repeats a run that has trapped in a fork, to find its step, its message and its line.
+  func locateTrap(in scenario: Scenario, _ request: RunRequest) -> RuntimeFailure {
+    findTrap(in: scenario, request) ?? RuntimeFailure(seed: request.seed, event: nil)
+  }
+
+  /// Makes a run in a fork. Returns nil if it does not trap, or if this process cannot fork.
+  private func findTrap(in scenario: Scenario, _ original: RunRequest) -> RuntimeFailure? {
+    let found = Traps.findTrap { record in
+      var request: RunRequest = original
+      request.captured = 1..<UInt64.max
+      request.keptEvents = nil
+      (request.isJournalled, request.keepsValues) = (false, false)
+      (request.stream, request.progress, request.isStopped) = (nil, nil, nil)
       request.onEvent = { record($0.canonicalBytes) }
       _ = run(scenario, request)
     }
-    return RuntimeFailure(seed: original.seed, event: try? TraceEntry(canonicalBytes: bytes ?? []))
+    guard let (record, site) = found else { return nil }
+    var trap = RuntimeFailure(seed: original.seed, event: try? TraceEntry(canonicalBytes: record))
+    (trap.message, trap.places) = (site.message, site.places)
+    return trap
   }
 
-  /// A trap takes the record of its run with it. So this makes the run again, to the event before.
+  /// A trap takes the record of its run with it. So this makes the run again, without that step.
   ///
-  /// - Returns: The outcome without the verdicts that the rest of the run might have changed.
-  func outcome(of scenario: Scenario, _ whole: RunRequest, before trap: RuntimeFailure)
+  /// - Returns: The outcome with the trap as a violation, and without the verdicts that the rest of
+  ///   the run might have changed.
+  func outcome(of scenario: Scenario, _ whole: RunRequest, endingAt trap: RuntimeFailure)
     -> RunOutcome?
   {
-    guard trap.child == nil, let step = trap.event?.step, step > 1 else { return nil }
+    guard trap.child == nil, let event = trap.event else { return nil }
     var request: RunRequest = whole
-    request.maxEvents = min(whole.maxEvents, step - 1)
-    guard var outcome = try? part("before its trap").attempt(scenario, request).get() else {
+    request.trappingStep = event.step
+    guard var outcome = try? part("up to its trap").attempt(scenario, request).get() else {
       return nil
     }
+    let moment = RunPosition(step: event.step, microseconds: event.microseconds, node: 0)
+    let result = MonitorResult(.violated, violation: Violation(at: moment, trap.explanation))
+    outcome.panic = trap.places.first
     outcome.record.ending = .nodeFailure
     outcome.record.measured.standstill = nil
     outcome.record.properties.removeAll { $0.result.verdict != .violated }
+    outcome.record.properties.append(
+      PropertyRunResult(name: RuntimeFailure.property, tla: nil, result: result))
     return outcome
   }
 }

@@ -92,7 +92,7 @@ extension TraceEntry {
       "previous": causes[1].unlessNil, "byzantine": true.only(if: isFromByzantineNode),
       "corrupted": true.only(if: isCorrupted), "partitioned": true.only(if: isPartitioned),
       "message": value(message), "sends": sends.unlessEmpty, "writes": writes.unlessEmpty,
-      "timers": timers.unlessEmpty, "dropped": dropped.unlessEmpty,
+      "timers": (timers + cancelledTimers).unlessEmpty, "dropped": dropped.unlessEmpty,
       "state": value(state, isState: true),
       "changes": changes.unlessEmpty, "specActions": specActions.unlessEmpty,
     ]

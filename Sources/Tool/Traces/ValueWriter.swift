@@ -12,6 +12,9 @@ package struct ValueWriter {
     self.number = number
   }
 
+  /// Stands for a field that a value does not have. `none` is a value of its own.
+  package static let absent: String = "absent"
+
   private static let maxItems = 16
 
   package func short(_ text: String) -> String { names.shortening(text, naming: number) }
@@ -80,12 +83,15 @@ package struct ValueWriter {
         let changed = keys.filter { one[$0] != other[$0] }
         let isLong = [one, other].contains { text(of: $0, levels: 4).count > 24 }
         let isAligned = one.shape != .set && keys.count == min(one.parts.count, other.parts.count)
-        if one.shape == .record ? isLong || path.isEmpty : isLong && isAligned && changed.count < 3
+        // Records without a common field are different things, such as a value and a reference.
+        let isAlike: Bool = keys.count < one.parts.count + other.parts.count
+        if one.shape == .record
+          ? isLong && isAlike || path.isEmpty : isLong && isAligned && changed.count < 3
         {
           return changed.flatMap { compare(one[$0], other[$0], at: path + [short($0)]) }
         }
       }
-      let texts = [one, other].map { $0.map { text(of: $0, room: room) } ?? "none" }
+      let texts = [one, other].map { $0.map { text(of: $0, room: room) } ?? Self.absent }
       let second = texts[0] == texts[1] ? "another" : texts[1]
       return [labelled("\(texts[0]) (\(noun): \(second))", by: path.joined(separator: "."))]
     }

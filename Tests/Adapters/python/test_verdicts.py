@@ -85,6 +85,47 @@ class UncheckedTests(NodeTest):
         (self.folder / "--fixed").mkdir()
         self.expect(65, PROGRAM, "--node", other, "merge", "shards")
 
+    def test_shards_know_a_module_that_a_step_imports(self):
+        self.write(JOB.replace("ctx.emit", "import lib.deep.late; ctx.emit"), "n: 2\nseeds: 1..4")
+        module = self.folder / "lib/deep/late.py"
+        module.parent.mkdir(parents=True)
+        module.write_text("X = 1")
+        self.text(0, "run", "n.yaml", "--shard", "1/1", "--out", "shards")
+        self.text(0, "merge", "shards")
+        module.write_text("X = 22")
+        self.assertIn("late.py", self.text(65, "merge", "shards"))
+
+
+class StoryTests(NodeTest):
+    def story(self):
+        return " ".join(self.text(1, "run", "n.yaml").split())
+
+    def test_a_restart_shows_the_fields_of_a_shared_constant(self):
+        node = """
+    def on_start(self, ctx):
+        self.active = self.fallback = DEFAULT
+        if ctx.durable("disk"): return ctx.emit("bad")
+        self.active = {"version": 1, "title": "the first settings"}
+        ctx.write("disk", 1)
+DEFAULT = {"version": 0, "title": "the default settings"}
+"""
+        crash = "crashes: [{node: 0, at: 100 ms, restart: 200 ms}]"
+        self.write(node, f"n: 1\nformulas: {{P: G !bad}}\n{crash}")
+        self.assertIn("active.version 0 (before: 1)", self.story())
+
+    def test_a_client_is_not_held_to_the_quorum(self):
+        node = (
+            "    def on_request(self, ctx, client, request, _): ctx.reply(client, request, None)\n"
+        )
+        fields = """
+            n: 4
+            stake: [26, 25, 25, 24]
+            clients: {count: 1, mix: {read: 1}, load: {commands: 1}}
+            formulas: {P: "G !answered(request: 1)"}
+        """
+        self.write(node, fields, 'clients="register", ask_all=True')
+        self.assertRegex(self.story(), r"c0 has REPLY.* \(stake \d+\)")
+
 
 class MonitorTests(NodeTest):
     def test_the_extension_of_a_run_is_checked(self):

@@ -49,6 +49,7 @@ enum Fact: Codable {
 }
 
 typealias Probe = Node<Message, Fact>
+typealias Stuck = UnsafeContinuation<Void, Never>
 
 enum Failure: Error { case first(Int), second }
 
@@ -171,6 +172,7 @@ func run(_ words: [String], _ node: Probe) async throws {
   case "order": await printOrder()
   case "trap": _ = await Ledger().entry(at: Int.random(in: 0...9))
   case "throw": try await Task { try await Ledger().refuse(Int.random(in: 0...9)) }.value
+  case "deadlock": await Task { await withUnsafeContinuation { (_: Stuck) in } }.value
   case "typed": try refuseTyped()
   case "threads": await mixThreads()
   case "timeout": await receiveAfterTimeout(node)

@@ -21,7 +21,7 @@ needs_swift = unittest.skipUnless(
 
 
 def build(folder, *options, sources=None):
-    return build_async(folder, *options, sources=sources or sorted(HERE.glob("*.swift")))
+    return build_async(folder, "-g", *options, sources=sources or sorted(HERE.glob("*.swift")))
 
 
 @needs_swift
@@ -71,6 +71,13 @@ class AsyncTests(ProgramTest):
         for seed in range(1, 7):
             lines = self.lines("main", "threads", f"--seed={seed}")
             self.assertEqual(lines, [f"main {index}" for index in range(7)])
+
+    def test_a_stall_has_the_lines_at_which_the_tasks_wait(self):
+        source = (HERE / "main.swift").read_text()
+        line = source[: source.index('case "deadlock"')].count("\n") + 1
+        text = self.nocturne(1, "run", "deadlock", formulas={"P": 'F saw(what: "it")'})
+        self.assertRegex(text, rf"(?m)r0: main.swift:{line} in run$")
+        self.assertRegex(text, rf"r0: main.swift:{line} in run < main.swift:\d+")
 
     def test_time_passes_for_a_task_that_only_yields(self):
         self.assertEqual(self.lines("has", "poll"), ["has polled"])

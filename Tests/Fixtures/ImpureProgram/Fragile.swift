@@ -27,6 +27,10 @@ enum Fragile: System {
   }
 
   static let systems = [
+    SystemEntry(replicated: "restless", about: "Traps after a fault", faultModel: .crash) {
+      _, _ in
+      Restless.Ticker()
+    },
     SystemEntry(replicated: "overflow", about: "Overflows in seeds 17 and 30") { _, keys in
       Counter(total: isUnlucky(keys[0]) ? .max : 0)
     },
@@ -44,5 +48,31 @@ enum Fragile: System {
       let cryptographer = CryptoProvider(mode: .ideal, seed: seed)
       return key == cryptographer.publicKey(of: cryptographer.makeKey(role: "replica", index: 0))
     }
+  }
+}
+
+/// Replica 0 counts, and forgets its count in a crash. Replica 1 traps at an old count.
+enum Restless: System {
+  typealias Message = Fragile.Fact
+  typealias Fact = Fragile.Fact
+
+  @Canonical @Labelled enum Timer: Labelled { case tick }
+
+  @Canonical struct Ticker: Forging {
+    var count: UInt8 = 0
+
+    mutating func step(_ input: Input<Restless>, _ context: inout Context<Restless>) {
+      if case .received(.counted(let total), _) = input {
+        if total + 4 < count { fatalError("it counts backwards") }
+        count = max(count, total)
+        return context.observe(.counted(total: 1))
+      }
+      guard context.me.index == 0, count < 20 else { return }
+      count += 1
+      context.send(.counted(total: count), to: NodeID(1))
+      context.setTimer(.tick, after: .milliseconds(10))
+    }
+
+    func signableMessages(given _: [Message], _: inout Context<Restless>) -> [Message] { [] }
   }
 }

@@ -376,7 +376,8 @@ struct HuntTests {
     let budget: [String] = TestScale.input([], quick: ["--budget", "5"])
     let outcome = try runFixtureProgram(hunt + budget, backtrace: TestScale.isFull)
     #expect(outcome.exitCode == 1 && outcome.outputText.contains("verdict: NoTrap violated"))
-    let saved = try #require(outcome.outputText.firstMatch(of: /replay: nocturne run (.*)/)?.1)
+    #expect(outcome.outputText.contains(/r1 .*traps/), "it has a story")
+    let saved = try #require(outcome.outputText.firstMatch(of: /replay: nocturne \w+ (\S*)/)?.1)
     let run = ["run", String(saved), "--out", folder.path]
     #expect(try runFixtureProgram(run, backtrace: TestScale.isFull).outputText.contains("trapped"))
   }

@@ -1,4 +1,5 @@
 import NocturneHost
+import NocturneKit
 import NocturneTestScale
 import Testing
 
@@ -33,6 +34,8 @@ final class TrapTests {
     for text in [location, "\(others) ran to the end, 2 trapped", "--seed 17"] {
       #expect(outcome.outputText.contains(text))
     }
+    let hasLine = outcome.outputText.contains(/arithmetic\s+overflow\s+in\s+Fragile\.swift:15/)
+    #expect(hasLine == (system == "overflow"))
     #expect(outcome.outputText.ranges(of: "small, seeds").count == 1, "no output is repeated")
     #expect(outcome.errorText.ranges(of: "starting again").count == 1)
     #expect(
@@ -40,14 +43,63 @@ final class TrapTests {
     )
   }
 
-  @Test(
-    "A single run names its trap and its replay command",
-    arguments: [["replay", "--seed", "17"], ["shrink"]])
-  func singleRun(command: [String]) throws {
+  @Test("A single run names its trap, its story and its replay command")
+  func singleRun() throws {
     let file = try scenario("overflow")
-    let outcome = try runFixtureProgram(command + [file])
-    #expect(outcome.exitCode == 1 && outcome.errorText.contains(location))
-    #expect(outcome.errorText.contains("replay: nocturne replay \(file) --seed 17"))
+    let outcome = try runFixtureProgram(["replay", file, "--seed", "17"], backtrace: false)
+    #expect(outcome.exitCode == 1 && outcome.outputText.contains(location))
+    #expect(outcome.outputText.contains(/r0 sends counted(.|\n)*r1 .*traps/), "it has a story")
+    #expect(outcome.outputText.contains("replay: nocturne replay \(file) --seed 17"))
+  }
+
+  @Test("A trap is shrunk to a file that traps again")
+  func shrinking() throws {
+    let file = folder.path + "/shrunk.yaml"
+    let words = try [
+      "shrink", scenario("overflow"), "--seed", "17", "--budget", "30", "--out", file,
+    ]
+    #expect(try runFixtureProgram(words, backtrace: false).exitCode == 0)
+    let again = try runFixtureProgram(["run", file, "--out", folder.path], backtrace: false)
+    #expect(again.exitCode == 1 && again.outputText.contains("replica 1 trapped"))
+  }
+
+  @Test("A hunt finds what a trap needs, and tells its shrunk run")
+  func huntedTrap() throws {
+    let file = try scenario(
+      "restless", "duration: 200 ms\nformulas: {Heard: 'F counted(total: 1)'}")
+    let words = ["hunt", file, "--runs", "100", "--budget", "40", "--json", "--out", folder.path]
+    let outcome = try runFixtureProgram(words, backtrace: false)
+    let bugs = try JSON(parsing: Array(outcome.outputText.utf8.filter { $0 != 10 }))
+      .values(at: "violations.*").filter { $0.texts(at: "property") == ["NoTrap"] }
+    let bug = try #require(bugs.first)
+    #expect(outcome.exitCode == 1 && bug.texts(at: "needs.*").count == 1)
+    #expect(bug.texts(at: "explanation")[0].contains(/counts backwards in Fragile\.swift:\d+/))
+  }
+
+  @Test("The message and the lines come from what Swift prints")
+  func site() {
+    func site(_ printed: [Substring], _ reason: String, _ frames: String...) -> TrapSite {
+      let report =
+        ["*** \(reason) ***", "", "Thread 2 crashed:", ""] + frames + ["", "Registers:"]
+      return TrapSite(printed: printed, backtrace: report.joined(separator: "\n"))
+    }
+    let step = "  1 [ra] 0x55a0 Replica.step(_:_:) + 480 in tool at /a b/Replica.swift:15:9"
+    let engine = "  2 [ra] 0x55b0 f() + 4 in tool at /n/SimulatedNodes+Steps.swift:39:18"
+    let inner = "  0 [inlined] [system] 0x55a0 specialized Array.subscript.getter in tool at //<c>"
+    let crash = "Program crashed: Illegal instruction"
+    let sites = [
+      site([], "Swift runtime failure: arithmetic overflow", inner, step, engine),
+      site(["log", "Swift/Array.swift:692: Fatal error: Index out of range"], crash, inner, step),
+      site([], crash, inner, step, engine),
+      site([], crash, step, step, "...", "52000 [ra] 0x1 main + 1 in tool at /n/main.swift:3"),
+      TrapSite(printed: ["Own/Replica.swift:15: Precondition failed: no vote"], backtrace: ""),
+    ]
+    #expect(sites.allSatisfy { $0.places == ["Replica.swift:15"] })
+    #expect(
+      sites.map(\.message) == [
+        "arithmetic overflow", "Index out of range", "a check has failed in Array.subscript.getter",
+        "stack overflow", "Precondition failed: no vote",
+      ])
   }
 
   @Test("Shrinking skips the candidates that trap")

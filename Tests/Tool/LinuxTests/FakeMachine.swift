@@ -62,6 +62,7 @@ final class FakeMachine: Hardware, EngineChannel, Inspector {
   func frames(returningTo addresses: [Int], in memory: Memory) -> [StackFrame] { [] }
   func frames(of thread: GuestThread) -> [StackFrame] { [] }
   func run(_ thread: GuestThread) -> Stop { .hangs }
+  func waitingTasks(in memory: Memory) -> [String] { [] }
   func listen(at path: String) -> Bool { false }
   func stop(_ thread: GuestThread, signal: Int?) {}
 

@@ -112,7 +112,8 @@ class Kernel(Surroundings):
         return given
 
     def reply(self, field: str, value: str) -> None:
-        self.server.write(f'{{"seq":{self.server.seq},"{field}":{value}}}')
+        server = self.server
+        server.write(f'{{"seq":{server.seq},"{field}":{value}{server.new_imports()}}}')
 
     def wait(self, until: int | None = None) -> None:
         """Ends the step, and takes one input. That runs none of the program's code."""

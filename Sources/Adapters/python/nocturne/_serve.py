@@ -12,7 +12,7 @@ from . import _context, _readings
 from ._context import to_json
 from ._declarations import Cost, Mutant, Property, Spec, Tuning
 from ._program import Main, ProgramSystem
-from ._server import Server
+from ._server import Server, own_files
 from ._system import Fact, Model, Node, Parameter, System
 
 # If set, `serve` calls this with the system and its hello, and starts no server.
@@ -179,12 +179,7 @@ def _code_digest() -> str:
     import glob
     from hashlib import blake2b
 
-    digest, standard = blake2b(), {*getattr(sys, "stdlib_module_names", ()), "sitecustomize"}
-    paths = [
-        getattr(module, "__file__", None) or ""
-        for name, module in sorted(sys.modules.items())
-        if name.partition(".")[0] not in standard
-    ]
+    digest, paths = blake2b(), own_files(sys.modules)
     # A handler may import a module later.
     folder = glob.escape(os.path.dirname(os.path.abspath(sys.argv[0])))
     paths += sorted(glob.glob(f"{folder}/*.py") + glob.glob(f"{folder}/*/*.py"))

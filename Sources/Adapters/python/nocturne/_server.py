@@ -6,7 +6,7 @@ import json
 import os
 import re
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from os import getpid  # The sandbox replaces the one in `os`.
 from typing import Any, NoReturn
 
@@ -24,6 +24,14 @@ def mount(ctx: Context, backend: Callable[[list[Any], int], dict[str, Any]]) -> 
         from ._files import Files  # Most children never need it.
 
         ctx._files = Files(ctx, backend)
+
+
+def own_files(modules: Iterable[str]) -> list[str]:
+    """The files of these modules, except those that come with Python or its installation."""
+    standard = {*getattr(sys, "stdlib_module_names", ()), "sitecustomize"}
+    own = (name for name in sorted(modules) if name.partition(".")[0] not in standard)
+    files = (getattr(sys.modules[name], "__file__", None) for name in own)
+    return [file for file in files if isinstance(file, str)]
 
 
 def _message(given: dict[str, Any]) -> Message:
@@ -44,6 +52,7 @@ class Server:
         self.seq = 0
         # Whether a node's exception becomes a panic. A debugger wants to see it instead.
         self.catches = True
+        self.modules = set(sys.modules)
 
     def run(self) -> None:
         while line := self.read():
@@ -53,7 +62,16 @@ class Server:
                 self.instances.pop(gone, None)
                 self.states.pop(gone, None)
             fields = self.step(given) if "id" in given else self.ask_model(given)
-            self.write(f'{{"seq":{self.seq},{fields}}}')
+            self.write(f'{{"seq":{self.seq},{fields}{self.new_imports()}}}')
+
+    def new_imports(self) -> str:
+        """The field that names the modules which came after the hello, so that shards know them."""
+        if len(sys.modules) == len(self.modules):
+            return ""
+        new = sys.modules.keys() - self.modules
+        paths = own_files(name for name in new if name.partition(".")[0] != __package__)
+        self.modules = set(sys.modules)
+        return f',"read":{to_json(paths)}' if paths else ""
 
     def step(self, given: dict[str, Any]) -> str:
         kind, instance = given["in"], given["id"]

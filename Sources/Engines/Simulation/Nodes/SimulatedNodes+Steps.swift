@@ -27,6 +27,10 @@ extension SimulatedNodes {
   private func runOtherStep(_ entry: EventQueue.Entry, _ simulator: Simulator) {
     let host = Int(entry.to)
     let input = takeInput(entry, simulator)
+    if simulator.recorder.events == simulator.plan.trappingStep {
+      beginStep(of: host, simulator)
+      return simulator.stopAtNodeFailure()
+    }
     callNode(host, input, simulator)
     if isStepWatched { finishWatchedStep(host, input, simulator) }
     // A restart can change a proposition although its step has no effect.
@@ -132,7 +136,8 @@ extension SimulatedNodes {
       traceEffects(of: host, simulator)
     }
     watchSignatures(after: input, at: host, simulator)
-    isStepWatched = !specs.isEmpty || signatures?.isActive == true
+    isStepWatched =
+      !specs.isEmpty || signatures?.isActive == true || simulator.plan.trappingStep != nil
     if specs.isEmpty { return }
     let node = simulator.hosts[host].identity
     let isCorrect = simulator.hosts[host].isCorrect
@@ -165,7 +170,9 @@ extension SimulatedNodes {
       case .setTimer(let timer, let delay):
         set(timer, at: simulator.timerDeadline(after: delay, host), host, simulator)
       case .cancelTimer(let timer):
-        if let index = find(timer, host, simulator) { simulator.timers.cancel(index, host: host) }
+        guard let index = find(timer, host, simulator) else { break }
+        simulator.timers.cancel(index, host: host)
+        simulator.journal?.noteCancellation(of: timer.label, at: host, step: step)
       case .write(let record, let store, let ticket):
         simulator.scratch.reset()
         if simulator.encodesMessages { record.encode(into: &simulator.scratch) }
@@ -220,7 +227,7 @@ extension SimulatedNodes {
 
   /// The index of a host's pending timer with this name.
   @inline(__always)
-  private func find(_ timer: S.Timer, _ host: Int, _ simulator: Simulator) -> UInt32? {
+  func find(_ timer: S.Timer, _ host: Int, _ simulator: Simulator) -> UInt32? {
     simulator.timers.active[host].first { timers[Int($0)] == timer }
   }
 
@@ -251,10 +258,7 @@ extension SimulatedNodes {
     _ fact: S.Fact, _ change: FactChange, _ host: Int, due: UInt64?, step: UInt64,
     _ simulator: Simulator
   ) {
-    if S.endsRun(fact) {
-      simulator.exceededLimit = .nodeFailure
-      simulator.eventBudget = 0
-    }
+    if S.endsRun(fact) { simulator.stopAtNodeFailure() }
     guard let moment = simulator.countFact(fact.label, change, host, step: step) else { return }
     if !simulator.triggers.isEmpty, simulator.triggerFacts != nil {
       simulator.fireTriggers(afterFact: fact, change, at: moment, host: host)

@@ -39,13 +39,23 @@ extension SimulatedNodes {
       let name = simulator.storeName(UInt16(store.index), ofHost: host)
       writes.append(TraceEntry.BegunWrite(store: name, record: describe(record)))
     }
-    let timers: [String] = effects.compactMap {
-      switch $0 {
-      case .setTimer(let timer, _), .cancelTimer(let timer): timer.labelText
-      default: nil
-      }
+    simulator.addToTrace(sends: sends, writes: writes, timerChanges(effects, of: host, simulator))
+  }
+
+  /// The timers that a step leaves set, and those that were running until it has cancelled them.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private func timerChanges(_ effects: [Effect<S>], of host: Int, _ simulator: Simulator) -> (
+    set: [String], cancelled: [String]
+  ) {
+    var (set, cancelled): ([S.Timer], [S.Timer]) = ([], [])
+    for effect in effects {
+      if case .setTimer(let timer, _) = effect { set.append(timer) }
+      guard case .cancelTimer(let timer) = effect else { continue }
+      set.removeAll { $0 == timer }
+      if find(timer, host, simulator) != nil { cancelled.append(timer) }
     }
-    simulator.addToTrace(sends: sends, writes: writes, timers: timers)
+    let names: [String] = set.map(\.labelText)
+    return (names, cancelled.map(\.labelText).filter { !names.contains($0) })
   }
 
   /// The most similar message of that type which the honest code has sent.

@@ -36,7 +36,7 @@ final class SimulatedNodes<N: Node> {
   var monitors: PropertyMonitors<S.Fact>
   var specs: SpecMonitors<N>
   var signatures: SignatureWatch?
-  /// Whether the next step is traced, or checked against a specification or for its signatures.
+  /// Whether the next step is traced, may trap, or is checked against a module or for signatures.
   var isStepWatched: Bool
   private var stateBeforeStep: (host: Int, state: N)?
 
@@ -59,7 +59,7 @@ final class SimulatedNodes<N: Node> {
     signatures = properties.firstIndex {
       $0.name == SignaturesVerified.property && $0.formula == nil
     }.map(SignatureWatch.init)
-    isStepWatched = !stepMonitors.isEmpty
+    isStepWatched = !stepMonitors.isEmpty || plan.trappingStep != nil
     context = Context(
       cryptographer: cryptographer, costs: plan.costs,
       choices: .randomPerNode(seed: plan.seed, nodes: members.count))

@@ -9,6 +9,9 @@ package struct RunJournal: Sendable {
   /// The replayable events, in order.
   package internal(set) var steps: [Entry] = []
 
+  /// The last event that has cancelled a timer, for each host and type of timer.
+  private var cancellations = OrderedMap<Int, UInt64>()
+
   /// An event with the schedule step that replays it.
   package struct Entry: Equatable, Sendable {
     /// The number of the event, counted from 1.
@@ -47,6 +50,20 @@ package struct RunJournal: Sendable {
   private var arrivals = LookupTable<UInt64, Int>()
 
   init(hosts: Int) { latest = [UInt64](repeating: 0, count: hosts) }
+
+  /// For each node and type of timer, the last events in which it fires and is cancelled.
+  package var lastTimerEvents: [UInt64] {
+    var firings = OrderedMap<Int, UInt64>()
+    for entry in steps {
+      guard case .timer(let label, let node, _) = entry.step.action else { continue }
+      firings[Int(node.index) << 8 | Int(label)] = entry.event
+    }
+    return firings.map(\.value) + cancellations.map(\.value)
+  }
+
+  mutating func noteCancellation(of label: UInt8, at host: Int, step: UInt64) {
+    cancellations[host << 8 | Int(label)] = step
+  }
 
   /// Records `event` as the cause of the queue entries that follow.
   mutating func setCauseOfNextEvents(_ event: UInt64, lastSequenceNumber: UInt64) {

@@ -96,12 +96,14 @@ extension Simulator {
   }
 
   func addToTrace(
-    sends: [TraceEntry.SentMessage], writes: [TraceEntry.BegunWrite], timers: [String]
+    sends: [TraceEntry.SentMessage], writes: [TraceEntry.BegunWrite],
+    _ timers: (set: [String], cancelled: [String])
   ) {
     guard let index = traceIndex(ofEvent: recorder.events) else { return }
     captured[index].sends = sends
     captured[index].writes = writes
-    captured[index].timers = timers
+    captured[index].timers = timers.set
+    captured[index].cancelledTimers = timers.cancelled
   }
 
   func addToTrace(_ partition: Partition) {

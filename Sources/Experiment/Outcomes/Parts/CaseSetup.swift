@@ -9,6 +9,8 @@ package struct CaseSetup: Canonical {
     package var singular: String
     package var plural: String
     package var count: Int
+    /// Their stake together; nil unless they are replicas with weights.
+    package var stake: Int?
 
     package init(_ count: Int, singular: String, plural: String) {
       self.singular = singular
@@ -83,12 +85,16 @@ package struct CaseSetup: Canonical {
   /// Both are 0 in a system without replicas.
   package var replicas = 0
   package var quorum = 0
+  /// The weight of each replica; empty if each has one vote. The quorum is then a number of nodes.
+  package var stake: [Int] = []
   package var clients = 0
   /// One phrase for each group of clients.
   package var loads: [String] = []
   package var stages: [Stage] = []
   /// A phrase about the cores, costs and bandwidth that the scenario sets; may be empty.
   package var hardware = ""
+  /// Whether some nodes are programs for whose work no cost can be set.
+  package var computesInNoTime: Bool = false
   /// A phrase about the delays of the links.
   package var network = ""
   package var duration = Ticks.zero

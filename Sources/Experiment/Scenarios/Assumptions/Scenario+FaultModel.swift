@@ -95,7 +95,9 @@ extension Scenario {
       ? cluster.quorum : min(cluster.quorum, survivors)
   }
 
-  package var faultScope: FaultScope { FaultScope(assumes: assumptions, beyond: excessFaults()) }
+  package var faultScope: FaultScope {
+    FaultScope(assumes: assumptions, beyond: excessFaults(), unseen: names.declared.unseenFailures)
+  }
 
   /// The fault model in words, as results print it.
   package var assumptions: String {

@@ -12,6 +12,8 @@ extension Scenario {
     setup.regions = regions.map { CaseSetup.Region($0.name, countByRole($0.value)) }
     setup.replicas = cluster.replicas
     setup.quorum = cluster.replicas == 0 ? 0 : cluster.quorum
+    setup.stake = cluster.stake
+    setup.computesInNoTime = names.declared.computesInNoTime
     setup.clients = clientNodes.count
     setup.loads = activeClientGroups.map(describe)
     setup.stages = stagesOfAllClients
@@ -28,8 +30,11 @@ extension Scenario {
   }
 
   private func countByRole(_ nodes: NodeSet) -> [CaseSetup.Nodes] {
-    groups.map {
-      CaseSetup.Nodes($0.nodes.intersection(nodes).count, singular: $0.singular, plural: $0.plural)
+    groups.map { group in
+      let own: NodeSet = group.nodes.intersection(nodes)
+      var counted = CaseSetup.Nodes(own.count, singular: group.singular, plural: group.plural)
+      if group.role == .replicas, !cluster.stake.isEmpty { counted.stake = cluster.stake(of: own) }
+      return counted
     }.filter { $0.count > 0 }
   }
 

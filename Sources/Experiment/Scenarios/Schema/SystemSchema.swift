@@ -33,6 +33,10 @@ public struct SystemSchema: Sendable {
   public var hasConnections = false
   /// Whether the nodes are programs that use only sockets. A packet has no round and no fields.
   package var hasOnlyPackets = false
+  /// Whether some nodes are programs for whose work no cost can be set.
+  package var computesInNoTime: Bool = false
+  /// See `FaultScope.unseen`.
+  package var unseenFailures: [String] = []
   /// The reason why some attacks do not apply to programs.
   package static let opacity = "Nocturne cannot look into a program's streams"
   public var operatorRequests: [OperatorRequest.Kind] = []

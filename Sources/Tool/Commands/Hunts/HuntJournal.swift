@@ -13,6 +13,8 @@ final class HuntJournal {
   private let root: String
   private let console: any Console
   private var latest: HuntState?
+  /// The files of the runs that the hunt has made before it resumed.
+  private var loadedEarlier: FileDigests = FileDigests()
   private let start = ProcessClock.elapsedMicroseconds
   /// The microseconds from the start until the next save.
   private var due: UInt64
@@ -76,7 +78,9 @@ final class HuntJournal {
     guard var state = stored.record.resumePoint ?? (isReusable ? stored.record.state : nil) else {
       return nil
     }
-    guard let change = stored.change(to: plan, settings, code: try code.digest()) else {
+    let other: String? = stored.change(to: plan, settings, code: try code.digest())
+    guard let change = other ?? stored.record.loaded.change else {
+      loadedEarlier = stored.record.loaded
       state.report.cpuUs = nil
       console.writeErrorLine("note: resuming after \(state.report.runs) runs, from \(stored.path)")
       return state
@@ -122,7 +126,10 @@ final class HuntJournal {
     var record = HuntRecord(
       settings: settings, command: settings.command(plan, part), part: part, state: state)
     if state.report.isInterrupted { record.resumePoint = latest }
-    if state.report.isInterrupted || part != nil { record.code = try code.digest() }
+    if state.report.isInterrupted || part != nil {
+      record.code = try code.digest()
+      record.loaded = .current(after: loadedEarlier)
+    }
     return StoredHunt(record: record, plan: plan)
   }
 

@@ -40,6 +40,7 @@ extension Invocation {
     for shard in found.sorted(by: { $0.record.progress < $1.record.progress }) {
       let part = shard.record.part
       if let change = shard.change(to: first.plan, first.record.settings, code: code)
+        ?? shard.record.loaded.change
         ?? (part?.count == count ? nil : "the number of shards")
       {
         throw .storedResultError(

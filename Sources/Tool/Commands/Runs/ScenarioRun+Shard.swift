@@ -1,3 +1,4 @@
+import NocturneExternalNodes
 import NocturneKit
 import NocturneHost
 import NocturneOutcomes
@@ -42,6 +43,22 @@ struct CodeIdentity {
   }
 }
 
+extension FileDigests {
+  private static var currentFolder: String { (try? FileSystem.currentFolder()) ?? "" }
+
+  /// Those of this command so far.
+  static func current(after earlier: FileDigests = FileDigests()) -> FileDigests {
+    FileDigests(LoadedFiles.all, in: currentFolder, after: earlier)
+  }
+
+  /// Names a file that has changed since; nil if none has.
+  var change: String? {
+    firstChange(in: Self.currentFolder, digest: LoadedFiles.currentDigest).map {
+      "the file '\($0)'"
+    }
+  }
+}
+
 extension CaseReport {
   /// Whether a seed has stalled. That is no failure yet if another seed is expected to violate.
   fileprivate var hasUnexpectedStall: Bool {
@@ -58,6 +75,7 @@ extension ScenarioRun {
       case .shard(let shard) = record.content
     else { return false }
     return !shard.isStopped && shard.code == code && record.plan == plan
+      && shard.loaded.change == nil
   }
 
   /// Runs one shard, such as `3/16`, of every case, and saves the result for `merge`.
@@ -86,6 +104,7 @@ extension ScenarioRun {
       shard.sums.append(totals)
     }
     progress.finish()
+    shard.loaded = .current()
     try sweep.sample?.repeatRuns()
     if let failure = sweep.sample?.failure(arguments, console) { throw failure }
     let reports = zip(input.cases, shard.sums).map { sweep.makeCaseReport(of: $0, $1) }

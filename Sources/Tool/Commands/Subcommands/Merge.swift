@@ -77,7 +77,8 @@ extension Invocation {
       guard other.identity == plan.identity, other.outline.seeds == plan.outline.seeds,
         shard.part.count == first.part.count,
         other.source.caseName == plan.source.caseName, other.source.crypto == plan.source.crypto,
-        other.caseCount == plan.caseCount, seen[shard.part.number] ?? shard == shard
+        other.caseCount == plan.caseCount,
+        seen[shard.part.number]?.hasSameResults(as: shard) != false
       else {
         throw .storedResultError(
           path, "this shard is of another sweep than '\(folder)'",
@@ -96,10 +97,14 @@ extension Invocation {
     }
     let input = try LoadedScenario(plan, in: folder, program.systems)
     let code = try CodeIdentity(input).digest()
-    if let other = found.first(where: { $0.shard.code != code }) {
+    for other in found {
+      let reason: String? =
+        other.shard.code == code
+        ? other.shard.loaded.change.map { $0 + " differs" }
+        : "the program, the nodes or their arguments differ"
+      guard let reason else { continue }
       throw .storedResultError(
-        other.path,
-        "other code has made this shard: the program, the nodes or their arguments differ",
+        other.path, "other code has made this shard: \(reason)",
         hint: ShellQuoting.commandLine(
           plan.command + ["--shard", "\(other.shard.part.number)/\(first.part.count)"]))
     }

@@ -54,7 +54,10 @@ extension Invocation {
       return exit
     }
     let document = results.document
-    if file != nil { console.writeErrorLine(document.verdict) }
+    if file != nil {
+      console.writeErrorLine(document.verdict)
+      if results.exit == .met { console.writeErrorLine(ResultsDocument.ageNote) }
+    }
     try deliver(document.render(as: form, page: results.fullReport(program.systems)), to: file)
     return results.exit
   }

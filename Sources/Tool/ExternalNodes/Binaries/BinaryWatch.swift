@@ -1,20 +1,15 @@
-import NocturneHost
 import NocturneKit
 import NocturneOutcomes
-import Synchronization
 
 /// What the kernels of a run's binaries report beside their effects.
 struct BinaryWatch {
-  /// Each file is hashed once in a command.
-  private static let digests: Mutex<[String: String]> = Mutex([:])
-
   /// The place on this machine of each file that was loaded, by the path that the programs see.
   private var loaded: OrderedMap<String, String> = OrderedMap()
   /// The loop in which a thread of each node waits for another one.
   private var spins: OrderedMap<NodeID, String> = OrderedMap()
   private(set) var spinPlaces: Set<String> = []
   /// The instances that have run, the latest one last.
-  private var instances: [(node: NodeID, instance: Int)] = []
+  private(set) var instances: [(node: NodeID, instance: Int)] = []
 
   mutating func read(_ reply: Conversation.Reply, of node: NodeID, instance: Int?) {
     guard let instance else { return }
@@ -43,17 +38,7 @@ struct BinaryWatch {
       + "pass or for another thread; both happen only at system calls"
   }
 
-  var loadedFiles: [Named<String>] { loaded.map { Named($0.key, Self.digest(ofFile: $0.value)) } }
-
-  private static func digest(ofFile path: String) -> String {
-    digests.withLock { known in
-      if let digest = known[path] { return digest }
-      let bytes: [UInt8] = (try? FileSystem.content(of: path, limit: .max >> 1)) ?? []
-      let digest: String = String(Hashing.blake2b(bytes).hex.prefix(16))
-      known[path] = digest
-      return digest
-    }
-  }
+  var loadedFiles: [Named<String>] { loaded.map { Named($0.key, LoadedFiles.note($0.value)) } }
 }
 
 extension RunOutcome {

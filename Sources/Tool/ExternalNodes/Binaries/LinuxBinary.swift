@@ -10,6 +10,8 @@ package struct LinuxBinary: Sendable {
   package static let kernelWord: String = "--linux-kernel"
   /// The start of the log line with which a kernel names a loop that makes no system call.
   package static let busyLoopPrefix: String = "busy loop in "
+  /// The line that asks a kernel for its program's waiting tasks.
+  package static let tasksRequest: String = #"{"tasks":true}"#
   /// The timer that every adapter of programs declares.
   package static let timerName: String = "wake"
   /// Here a program sees its own executable, so that a run does not depend on the place of that.

@@ -187,6 +187,14 @@ final class Child: @unchecked Sendable {
     gdb = try GDBSession(kernel)
   }
 
+  /// Asks a kernel for the tasks of Swift that wait. Its program takes no step.
+  func waitingTasks(of instance: Int) -> [String] {
+    let line: [UInt8]? = try? nodes?.process(of: instance)?.exchange(
+      Array((LinuxBinary.tasksRequest + "\n").utf8),
+      timeoutMicroseconds: timeoutMilliseconds * 1_000)
+    return line.flatMap { try? JSON(parsing: $0) }?.parts.compactMap(\.stringValue) ?? []
+  }
+
   /// Waits for the end of gdb, if that has been started. End the nodes first.
   func awaitDebugger() { gdb?.awaitEnd() }
 

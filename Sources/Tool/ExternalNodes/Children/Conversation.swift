@@ -15,7 +15,7 @@ final class Conversation {
   enum Key: String, CaseIterable {
     case seq, `do`, state, choose, panic, result, operation
     case readClock, undescribed, abstraction, file, after, sockets, refused, exit
-    case loaded, spins, logged, survives
+    case loaded, read, spins, logged, survives
   }
 
   /// The last line of a step. Its values point into `line`.
@@ -137,6 +137,11 @@ final class Conversation {
     do { try child?.debug(instance) } catch { failure = error }
   }
 
+  /// The places at which the tasks of an instance wait, if it is a program on the kernel.
+  func waitingTasks(of instance: Int) -> [String] {
+    failure == nil ? child?.waitingTasks(of: instance) ?? [] : []
+  }
+
   func makeInstance() -> Int {
     instanceCount += 1
     liveInstances.insert(instanceCount)
@@ -198,6 +203,9 @@ final class Conversation {
           let summary: String = "your program uses what Nocturne cannot simulate: \(refusal)"
           fail(ChildFailure(.invalid, summary, details: child?.hintAfterRefusal ?? []))
           return nil
+        }
+        for path in try field[.read]?.list("\"read\"") ?? [] {
+          LoadedFiles.note(try path.string("a path"))
         }
         guard let question = try Question(field) else { return try reply(field, in: line) }
         questions += 1
@@ -276,15 +284,17 @@ final class Conversation {
   }
 
   /// The part of a state that a child can describe may depend on its earlier runs. Only traces
-  /// show such a state, because a search refuses it.
-  private static func differOnlyInPartialStates(_ first: [UInt8], _ second: [UInt8]) -> Bool {
+  /// show such a state, because a search refuses it. And a process reads a module only once.
+  private static func differOnlyByEarlierRuns(_ first: [UInt8], _ second: [UInt8]) -> Bool {
     let replies = [first, second].map { (try? JSON(parsing: $0))?.members ?? [] }
     let names = replies.map { $0.map { (try? $0.key.string("a key")) ?? "" } }
+    let ignored: [String] =
+      ["read"] + (names.joined().contains("undescribed") ? ["state", "undescribed"] : [])
     let others = zip(names, replies).map { names, members in
-      zip(names, members).filter { name, _ in !["state", "undescribed"].contains(name) }
+      zip(names, members).filter { name, _ in !ignored.contains(name) }
         .map { _, member in [member.key.bytes, member.value.bytes] }
     }
-    return names.joined().contains("undescribed") && others[0] == others[1]
+    return names.joined().contains(where: ignored.contains) && others[0] == others[1]
   }
 
   private func repeatTape(in other: Child, _ shouldStop: () -> Bool) -> Difference? {
@@ -295,7 +305,7 @@ final class Conversation {
       }
       do {
         let second = try other.exchange(input, shouldStop: shouldStop)
-        if second == output || Self.differOnlyInPartialStates(output, second) { continue }
+        if second == output || Self.differOnlyByEarlierRuns(output, second) { continue }
         let failure = ChildFailure(
           .nondeterministic,
           "your program is not deterministic: it replied differently when a second process repeated the run",

@@ -158,6 +158,16 @@ final class Session: @unchecked Sendable {
     scenario.addRoles(to: &measured, signals: withConversation { signals }, hasSeen: hasSeen)
   }
 
+  /// The places at which the tasks of each node wait, if the nodes are in async Swift.
+  func waitingTasks() -> [(node: NodeID, places: [String])] {
+    guard hello.needsKernel else { return [] }
+    return withConversation {
+      binaries.instances.sorted { $0.node < $1.node }.map {
+        ($0, conversation.waitingTasks(of: $1))
+      }
+    }
+  }
+
   /// Gives gdb the binary of a node, or else the one that has run last.
   func debug(_ node: NodeID?) {
     withConversation { conversation.debug(binaries.instance(of: node)) }

@@ -44,7 +44,13 @@ extension Payload: CustomValueView {
     case "$same": return ValueView(scalar: "same as " + word)
     case "$function", "$class", "$module", "$logger": return ValueView(scalar: "<\(word)>")
     case "$context": return ValueView(scalar: "<context>")
-    case "$type", "$global":
+    case "$global":
+      // Only its name distinguishes a constant without content, such as an `object()`.
+      guard let value = json["$value"], value["$type"] == nil || value.members.count > 1 else {
+        return ValueView(scalar: word)
+      }
+      return Payload(value).valueView
+    case "$type":
       let name = word.split(separator: ".").last ?? ""
       let parts = fields(of: json).dropFirst().map { ($0 == "$value" ? "value" : $0, $1) }
       return ValueView(.record, name + "(", parts).orEmpty(name + "()")

@@ -20,6 +20,9 @@ package final class RealFiles {
   private var statuses: [String: Result<FileStatus, Errno>] = [:]
   private var loaded: Set<String> = []
   private var unreported: [String] = []
+  /// The other files and links on which the run depends. Some of them do not exist.
+  private var read: Set<String> = []
+  private var unreportedReads: [String] = []
   /// The folders that the node's disk has too. There, its files come first.
   var foldersOnDisk: [String] = []
 
@@ -69,10 +72,18 @@ package final class RealFiles {
       return status
     }
     statuses[path] = result
+    // A script may only test whether one of the user's files exists.
+    if ownFolders.contains(where: path.isInside), (try? result.get())?.kind == nil {
+      noteReading(of: path)
+    }
     return try result.get()
   }
 
-  func target(ofLink path: String) throws(Errno) -> String { try hardware.target(ofRealLink: path) }
+  func target(ofLink path: String) throws(Errno) -> String {
+    let target: String = try hardware.target(ofRealLink: path)
+    noteReading(of: path)
+    return target
+  }
 
   func open(_ path: String, flags: Int, _ kernel: Kernel) throws(Errno) -> RealFile {
     let changes: Bool = flags.has(OpenFlag.accessMode | OpenFlag.truncate)
@@ -85,8 +96,11 @@ package final class RealFiles {
     if status.kind == .link, !flags.has(OpenFlag.pathOnly) { throw .eloop }
     if changes { throw status.kind == .folder ? .eisdir : .erofs }
     guard status.permissions.has(0o004) else { throw .eacces }
-    // The JVM reads its code, where other programs map theirs.
-    if path.hasSuffix(".jar") { noteLoading(of: path) }
+    // An interpreter reads its code, where other programs map theirs.
+    if status.kind == .file {
+      let isOwn: Bool = ownFolders.contains(where: path.isInside) && !path.hasSuffix(".pyc")
+      if isOwn || path.hasSuffix(".jar") { noteLoading(of: path) } else { noteReading(of: path) }
+    }
     let content: (any HostFile)? =
       status.kind == .file ? try hardware.open(real: hostPath(of: path)) : nil
     return RealFile(path, content, flags: flags, kernel)
@@ -104,11 +118,20 @@ package final class RealFiles {
     if let path, contains(path), loaded.insert(path).inserted { unreported.append(path) }
   }
 
-  /// The field `loaded` of a reply, if there is news.
+  /// Python's cache comes and goes, so the source of a module counts in its place.
+  private func noteReading(of path: String) {
+    let name: String = path.replacing(/__pycache__\/([^.\/]+)\.[^\/]*pyc$/) { $0.1 + ".py" }
+    guard !name.contains("__pycache__"), name != program, read.insert(name).inserted else { return }
+    unreportedReads.append(name)
+  }
+
+  /// The fields `loaded` and `read` of a reply, if there is news.
   func takeLoadedFiles() -> [(String, JSON)] {
-    defer { unreported = [] }
+    defer { (unreported, unreportedReads) = ([], []) }
     let files: [(String, JSON)] = unreported.map { ($0, JSON(hostPath(of: $0))) }
-    return files.isEmpty ? [] : [("loaded", JSON(object: files))]
+    let others: [JSON] = unreportedReads.map { JSON($0) }
+    return (files.isEmpty ? [] : [("loaded", JSON(object: files))])
+      + (others.isEmpty ? [] : [("read", JSON(list: others))])
   }
 }
 

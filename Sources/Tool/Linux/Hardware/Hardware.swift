@@ -101,6 +101,8 @@ package protocol Inspector: AnyObject {
   func frames(of thread: GuestThread) -> [StackFrame]
   /// The same for a stack that the program has recorded.
   func frames(returningTo addresses: [Int], in memory: Memory) -> [StackFrame]
+  /// The lines at which the tasks of a program in Swift wait, one text for each task.
+  func waitingTasks(in memory: Memory) -> [String]
   /// Runs a thread, and serves the breakpoints that it meets.
   func run(_ thread: GuestThread) -> Stop
   /// Opens a socket for gdb. Returns false if it cannot.

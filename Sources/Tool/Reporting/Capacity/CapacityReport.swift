@@ -52,7 +52,7 @@ package struct CapacityReport: HasRequirements {
   }
 
   @Blocks private var scope: [Block] {
-    reports.defaultsRow
+    reports.premiseRows
     let unused = reports.flatMap { item in
       item.figureChecks.filter { !item.latencyBounds.contains($0) }.map {
         "'expect.\($0.name)'"

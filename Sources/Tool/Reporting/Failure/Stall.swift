@@ -20,6 +20,8 @@ package struct Stall {
   let overdueStep: UInt64?
   /// The nodes that are down at the end.
   package var down: Set<String> = []
+  /// For each node in async Swift, the place at which each of its tasks waits in the end.
+  package var waitingTasks: [(node: String, places: [String])] = []
 
   /// Returns nil if the result is no wait.
   package init?(_ result: MonitorResult) {

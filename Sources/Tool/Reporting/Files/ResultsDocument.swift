@@ -3,6 +3,10 @@ import NocturneOutcomes
 
 /// The output of `report`. Every format names each result that has not passed.
 package struct ResultsDocument {
+  /// A pass of `report` comes with this line.
+  package static let ageNote: String =
+    "Stored results count however old they are, even if the code has changed since."
+
   /// The worst result is the first.
   package let results: [ReportedResult]
   /// The cases of all runs in one report; nil if no case has a result.
@@ -120,6 +124,7 @@ package struct ResultsDocument {
     ]
     return Block.chapter("results", "") {
       Block.title(headline)
+      if failed.isEmpty { Block.paragraph(Self.ageNote) }
       for result in failed.prefix(FullReport.maxListLength) {
         Block.paragraph(Text.truncated("\(result.name): \(result.reason)", to: 300), .unmet)
       }

@@ -27,8 +27,6 @@ public struct HuntReport: HasRequirements, Canonical {
     package let reason: String
   }
 
-  /// The name under which a trap in a node is reported.
-  package static let trapProperty = "NoTrap"
   /// The name under which a failed audit is reported.
   package static let auditProperty = "Audit"
 

@@ -161,9 +161,8 @@ package struct HuntSummary {
       Block.list("strategies", report.strategies.filter { $0.runs > $0.refused }.map(\.name))
       let gaps =
         (report.violations.isEmpty ? [] : [Self.hiddenBugs]) + describeLacks(report.lacks) + gaps
-      Block.rows(
-        "not covered", gaps.isEmpty ? ["faults that no run happened to try"] : Array(gaps.prefix(6))
-      )
+      let shown = gaps.isEmpty ? ["faults that no run happened to try"] : Array(gaps.prefix(6))
+      Block.rows("not covered", shown + report.faultScopes.unseen)
       Block.indented(12) { Block.more(gaps.count - 6) }
       shortRuns
       Block.list("limits", limits, separator: "; ")
@@ -244,6 +243,7 @@ package struct HuntSummary {
     uncheckedReasons.map { Block.paragraph("not checked: " + $0) }
     Block.paragraph(report.ignoredFacts ?? "")
     describeLacks(report.lacks).map { Block.paragraph("not covered: " + $0) }
+    report.faultScopes.unseen.map { Block.paragraph("not covered: " + $0) }
     if !report.violations.isEmpty { Block.paragraph("not covered: " + Self.hiddenBugs) }
     unreached
     if report.outcome != .unmet { limitsOfPauses }

@@ -14,7 +14,7 @@ extension HuntReport {
     package var panic: TraceEntry?
     /// The text of a scenario file that repeats the run; nil if its fields cannot be drawn.
     public package(set) var scenario: String?
-    /// The seed of that file; nil if a run with only this property cannot show it, as for a trap.
+    /// The seed of that file; nil if a run with only this property cannot show it.
     public package(set) var seed: UInt64?
     /// For a stall, the fault that it needs, and the assumption that excludes this fault.
     public package(set) var cause: String?

@@ -192,6 +192,7 @@ extension RuntimeFailure: JSONRecord {
     [
       "seed": seed, "step": event?.step, "node": event?.node, "input": event?.input,
       "replay": replay, "child": (child?.summary).unlessNil, "details": (child?.details).unlessNil,
+      "message": message.unlessNil, "places": places.unlessEmpty,
     ]
   }
 }

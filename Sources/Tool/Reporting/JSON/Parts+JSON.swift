@@ -40,7 +40,7 @@ extension CaseSetup: JSONRecord {
       "system": system, "nodes": counts(nodes),
       "regions": JSONObject(regions) { ($0.name, counts($0.nodes)) }, "quorum": quorum,
       "loads": loads, "network": network, "durationUs": duration.microseconds,
-      "warmupUs": warmup.microseconds,
+      "warmupUs": warmup.microseconds, "stake": stake.unlessEmpty,
     ]
   }
 }

@@ -5,7 +5,7 @@ import NocturneOutcomes
 extension CaseReport {
   /// The most important rows come first, because the last may not fit.
   @Blocks var figureRows: [Block] {
-    if !traps.isEmpty { Block.row("seeds", "\(runs) ran to the end, \(traps.count) trapped") }
+    trapsRow
     faultsRow
     if measured.load.offered > 0 { Block.row("requests", requestsText) }
     let client = measured.mainLatency.flatMap { $0.all.isEmpty ? nil : $0 }
@@ -14,7 +14,7 @@ extension CaseReport {
       Block.stack {
         Block.row("latency", client.summary)
         timeRow
-        [self].defaultsRow
+        [self].premiseRows
       }
     }
     if client != nil, measured.load.offered > 0 {
@@ -35,6 +35,10 @@ extension CaseReport {
       $0.stage != client?.stage && !$0.all.isEmpty
     }
     Block.rows("stages", others.map(\.summary))
+  }
+
+  var trapsRow: [Block] {
+    traps.isEmpty ? [] : [.row("seeds", "\(runs) ran to the end, \(traps.count) trapped")]
   }
 
   var faultsRow: Block {
@@ -66,8 +70,16 @@ extension CaseReport {
 }
 
 extension [CaseReport] {
-  /// The times behind the latencies that the user has not chosen.
-  var defaultsRow: Block {
+  /// The times behind the latencies that the user has not chosen, or cannot choose.
+  var premiseRows: [Block] {
+    let isFree: Bool = contains {
+      $0.setup?.computesInNoTime == true && $0.measured.mainLatency?.all.isEmpty == false
+    }
+    let note: String = "a program's computing takes no time, so the figures count only its waits"
+    return [defaultsRow] + (isFree ? [.row("computing", note)] : [])
+  }
+
+  private var defaultsRow: Block {
     let measured = filter { $0.load.completed > 0 }
     let texts = measured.flatMap(\.defaults).withoutDuplicates.map { field in
       let isInAll = measured.allSatisfy { $0.defaults.contains(field) }

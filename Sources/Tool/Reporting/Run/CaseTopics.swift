@@ -20,6 +20,7 @@ struct CaseTopics {
       if let text = item.measured.ignoredFactsText { Block.paragraph("Note: \(text).") }
       if ![item].progressText.isEmpty { Block.paragraph("Progress: \([item].progressText).") }
       (describeLacks(item.measured.lacks) + describeUnmatched(item.unmatchedPatterns)
+        + item.faultScope.unseen
         + [item.measured.excusedPanic].compactMap { $0.map(describeExcusedPanic) }).map {
           Block.paragraph("Not covered: \($0).")
         }
@@ -172,7 +173,7 @@ struct CaseTopics {
       Block.stack {
         Block.gap
         phaseTable(requests: max(client.histogram.count, 1))
-        [item].defaultsRow
+        [item].premiseRows
         Block.row("busy", item.hardwareTexts.joined(separator: ", "))
         Block.gap
         Table(

@@ -54,7 +54,7 @@ struct FirstScreen {
 
   @Blocks private var setup: [Block] {
     report.cases.setupBlocks()
-    report.cases.defaultsRow
+    report.cases.premiseRows
   }
 
   private var timetable: [Block] {

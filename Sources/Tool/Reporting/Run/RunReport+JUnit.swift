@@ -18,7 +18,8 @@ extension RunReport {
   }
 
   private func junitSuite(of item: CaseReport) -> JUnitSuite {
-    var tests: [JUnitSuite.Test] = item.properties.map { ($0.name, status(of: $0, in: item)) }
+    let listed = item.properties.filter { $0.name != RuntimeFailure.property }
+    var tests: [JUnitSuite.Test] = listed.map { ($0.name, status(of: $0, in: item)) }
     tests += item.figures.map {
       ($0.name, $0.isMet ? .passed : .failed("\($0.valueText), expected \($0.expectedText)"))
     }

@@ -104,13 +104,13 @@ package struct RunSummary: Sendable {
     let room = height - paper.height
     guard cases.count == 1 else {
       let planted = cases.filter { $0.isMet && $0.mainFailure != nil }
-      let notes = [
-        .gap, .expectedFailures(planted.map { $0.notable.map(\.name) }), cases.defaultsRow,
-      ]
-      return caseTable + notes + paper
+      let notes: [Block] = [.gap, .expectedFailures(planted.map { $0.notable.map(\.name) })]
+      return caseTable + notes + cases.premiseRows + paper
     }
     // The speed of a run that is wrong would only distract.
-    if cases[0].mainFailure != nil, !evidence.isEmpty { return [cases[0].faultsRow] + paper }
+    if cases[0].mainFailure != nil, !evidence.isEmpty {
+      return cases[0].trapsRow + [cases[0].faultsRow] + paper
+    }
     let holding = names(with: .presumablyHolds).map { $0 + " (presumably)" } + names(with: .holds)
     return
       ([.list("holds", holding, lines: 1)] + cases[0].figureRows + [
@@ -231,6 +231,7 @@ package struct RunSummary: Sendable {
       ["other seeds, and faults that the scenario does not list"]
         + describeLacks(cases.flatMap(\.measured.lacks))
         + describeUnmatched(cases.flatMap(\.unmatchedPatterns))
+        + (report.outcome == .unmet ? [] : cases.map(\.faultScope).unseen)
         + cases.compactMap(\.measured.excusedPanic).prefix(1).map(describeExcusedPanic))
     if described.allSatisfy({ $0.mainFailure == nil }) {
       Block.list("vacuous", names(with: .vacuous), lines: 1)

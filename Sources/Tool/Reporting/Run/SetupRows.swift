@@ -14,6 +14,7 @@ extension [CaseReport] {
 
   @Blocks func setupRows(withLoad: Bool = true) -> [Block] {
     row("system") { "\($0.system), with \($0.nodesText)" }
+    row("stake", \.stakeText)
     row("regions", \.regionsText)
     row("network", \.network)
     row("hardware", \.hardware)
@@ -79,13 +80,18 @@ extension CaseSetup {
   fileprivate var nodesText: String {
     nodes.enumerated().map { index, group in
       let isVoting: Bool = index == nodes.firstIndex { $0.count == replicas } && replicas > 1
-      return group.text + (isVoting ? " (a quorum is \(quorum))" : "")
+      let need: String =
+        stake.isEmpty ? "\(quorum)" : "a stake of \(quorum), out of \(stake.reduce(0, +))"
+      return group.text + (isVoting ? " (a quorum is \(need))" : "")
     }.joined(separator: " and ")
   }
 
+  fileprivate var stakeText: String { Text.list(stake.map { "\($0)" }, within: 80) }
+
   fileprivate var regionsText: String {
     let texts: [String] = regions.map {
-      "\($0.name): " + $0.nodes.map(\.text).joined(separator: ", ")
+      let groups: [String] = $0.nodes.map { $0.text + ($0.stake.map { " (stake \($0))" } ?? "") }
+      return "\($0.name): " + groups.joined(separator: ", ")
     }
     return (texts.prefix(5) + (texts.count > 5 ? ["and \(texts.count - 5) more"] : []))
       .joined(separator: "; ")

@@ -1,6 +1,13 @@
 import NocturneOutcomes
 
-extension FaultScope: JSONRecord {}
+extension FaultScope: JSONRecord {
+  package var json: JSONObject {
+    [
+      "assumes": assumes, "beyond": beyond, "untried": untried, "causeOfStall": causeOfStall,
+      "unseen": unseen.unlessEmpty,
+    ]
+  }
+}
 
 extension [FaultScope] {
   /// The fault model of the first case, and what some case adds to it or all cases leave out.
@@ -22,6 +29,9 @@ extension [FaultScope] {
   var untried: [String] {
     (first?.untried ?? []).filter { fault in allSatisfy { $0.untried.contains(fault) } }
   }
+
+  /// The failures that a pass does not rule out, because no run would show them.
+  var unseen: [String] { flatMap(\.unseen).withoutDuplicates }
 
   var causeOfStall: Block { .row("the stall", compactMap(\.causeOfStall).first?.reworded ?? "") }
 }

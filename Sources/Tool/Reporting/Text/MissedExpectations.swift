@@ -6,7 +6,8 @@ struct MissedExpectations {
 
   init(_ cases: [(name: String, requirements: [Requirement])]) {
     self.cases = cases.map { name, requirements in
-      let missed = requirements.filter { $0.result == .unmet && $0.subject != CaseReport.subject }
+      let unasked: [String] = [CaseReport.subject, RuntimeFailure.property]
+      let missed = requirements.filter { $0.result == .unmet && !unasked.contains($0.subject) }
       return (name, missed.map(\.subject).withoutDuplicates)
     }
   }

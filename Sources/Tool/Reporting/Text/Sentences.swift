@@ -205,7 +205,9 @@ extension CaseReport {
       ("\(trap).".replacing("your program", with: "Your program", maxReplacements: 1), trap.replay)
     }
     // Many traps must not hide a violation, which may be their cause.
-    let leading = traps.contains { $0.child == nil } ? mainViolation : nil
+    let hasTrapped: Bool = traps.contains { $0.child == nil }
+    let notable = notable.filter { !hasTrapped || $0.name != RuntimeFailure.property }
+    let leading = hasTrapped ? notable.first { $0.verdict == .violated } : nil
     let seeds = runs + UInt64(traps.count { $0.child == nil })
     if let leading {
       sentences.insert((leading.verdictSentence(runs: seeds), leading.replay ?? replay), at: 0)

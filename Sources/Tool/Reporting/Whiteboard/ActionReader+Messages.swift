@@ -87,9 +87,11 @@ extension ActionReader {
 
   private mutating func read(_ quorum: VoteCounter.Quorum, state: TraceValue?) {
     let verb: (String, String) = ("has", "have")
-    if quorum.isFull, !isViolating { return addMessage(quorum.brief(cast), verb: verb, .detail) }
+    if quorum.isFull, !isViolating {
+      return addMessage(quorum.brief(cast, at: event.node), verb: verb, .detail)
+    }
     let text: String = quorum.text(
-      messages, cast, number: history.position.number, isWhole: isViolating)
+      messages, cast, at: event.node, number: history.position.number, isWhole: isViolating)
     addMessage(text, verb: verb, quorum.repeatsSender || isViolating ? .deviation : .plain)
     if isViolating { addState(state) }
   }
@@ -181,6 +183,22 @@ extension ActionReader {
     actions[actions.count - 1].isAboutMessage = messages.positionedTypes.contains(sent.label)
     actions[actions.count - 1].isOfHistory = event.facts.contains { $0.hasPrefix("+invoked(") }
     if preposition == nil { markLosses(of: sent) } else { joinEqualForgeries() }
+    if preposition == nil, !receivers.isEmpty { notePendingWrites() }
+  }
+
+  /// Marks a message that leaves before a write of its own step is durable. An earlier write
+  /// matters only if a crash meets it.
+  private mutating func notePendingWrites() {
+    let action: Int = actions.count - 1
+    if let write = event.writes.first(where: { $0.store != "files" }) {
+      return mark(action, asBefore: write)
+    }
+    for index in history.pendingWrites.indices { history.pendingWrites[index].sends.append(action) }
+  }
+
+  mutating func mark(_ action: Int, asBefore write: TraceEntry.BegunWrite) {
+    actions[action].ending =
+      " while its write to \(write.store) is pending" + actions[action].ending
   }
 
   /// Forgeries that differ only in their signatures are one action, unless they are repeats.

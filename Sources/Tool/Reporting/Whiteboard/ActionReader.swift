@@ -18,7 +18,8 @@ struct ActionReader {
     /// Whether it has not acted since its restart.
     var hasJustRestarted = false
     var votes = VoteCounter()
-    var pendingWrites: [TraceEntry.BegunWrite] = []
+    /// Each has the actions by which later steps have sent messages.
+    var pendingWrites: [(write: TraceEntry.BegunWrite, sends: [Int])] = []
     /// The step in which it has first sent each message.
     var sent: [[TraceValue]: UInt64] = [:]
     /// The kinds of the messages that have had no effect.
@@ -170,7 +171,7 @@ struct ActionReader {
       }
       readOtherInput(hasEffect: hasEffect, state: state)
     }
-    history.pendingWrites += event.writes
+    history.pendingWrites += event.writes.map { ($0, []) }
     if !cast.isByzantine(event.node) {
       if event.traceback.isEmpty { readLog() }
       readChanges(onlyFields: hasQuorum || !hasEffect)
@@ -223,7 +224,7 @@ struct ActionReader {
       if isViolating { addState(state) }
       if !isRoutine { history.lastTurn = event.step }
     case "stored", "failed":
-      if let index = history.pendingWrites.firstIndex(where: { $0.store == event.label }) {
+      if let index = history.pendingWrites.firstIndex(where: { $0.write.store == event.label }) {
         history.pendingWrites.remove(at: index)
       }
       if event.action == "failed" {
@@ -252,7 +253,10 @@ struct ActionReader {
     // It matters whether two nodes are down together, so a crash keeps its place in time.
     let earlier = histories.filter { $0 != event.node && $1.crashed != nil }
     history.causes += earlier.values.compactMap(\.lastAction).sorted()
-    let writes = history.pendingWrites.filter { $0.store != "files" }
+    let caught = history.pendingWrites.filter { $0.write.store != "files" }
+    let writes: [TraceEntry.BegunWrite] = caught.map(\.write)
+    // The oldest write has been pending during all sends of the others.
+    if let (write, sends) = caught.first { for action in sends { mark(action, asBefore: write) } }
     let pending = writes.first.map { write in
       let record =
         TraceValue(write.record)?.plain.map { " " + values.text(of: $0, room: 100) } ?? ""
@@ -316,6 +320,9 @@ struct ActionReader {
         ["invoked", "returned", "answered"].contains(TraceEntry.name(ofFact: fact))
     }
     guard event.step == run.violatingSteps.last, facts.isEmpty else { return }
+    if explanation.hasPrefix(event.node + " trapped") {
+      return add("", verb: ("traps", "trap"), .conflict)
+    }
     add(
       Text.truncated(values.short(event.input), to: 80),
       verb: ("takes the step:", "take the step:"), .conflict)

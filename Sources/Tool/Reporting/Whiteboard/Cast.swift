@@ -14,6 +14,8 @@ package struct Cast {
   package var conditions: [(node: String, text: String)] = []
   /// The types of message that the system declares.
   package var messageTypes: [String] = []
+  /// Whether the servers are programs. A trace has neither their states nor their own timers.
+  package var hasPrograms: Bool = false
   private var groups: [Substring] = []
   /// The nodes whose states the trace has. A program need not report its own.
   private var transparent: Set<String> = []
@@ -26,6 +28,7 @@ package struct Cast {
     let nodes = Set(events.flatMap { [$0.node, $0.from ?? $0.node] }).subtracting(["network"])
     cast.groups = (servers + nodes.sorted()).map(Self.group).withoutDuplicates
     cast.transparent = Set(events.filter { !$0.changes.isEmpty || $0.state.count > 1 }.map(\.node))
+    if hasPrograms { cast.transparent.subtract(servers) }
     cast.byzantine =
       (byzantine + events.filter(\.isFromByzantineNode).compactMap(\.from))
       .withoutDuplicates
@@ -41,6 +44,7 @@ package struct Cast {
   func ignores(_ event: TraceEntry) -> Bool {
     transparent.contains(event.node) && event.changes.isEmpty && event.sends.isEmpty
       && event.facts.isEmpty && event.writes.isEmpty && event.timers.isEmpty
+      && event.cancelledTimers.isEmpty
   }
 
   /// Such as `r1` for `replica 1`.
@@ -61,12 +65,14 @@ package struct Cast {
     return Text.list(sorted.map(short), within: columns)
   }
 
-  /// Such as `r0, r2 (stake 55, quorum 67)`.
-  func list(voters: [String]) -> String {
+  /// Such as `r0, r2 (stake 55, quorum 67)`. Only a replica is held to the quorum.
+  func list(voters: [String], at node: String) -> String {
     let names: String = list(voters, within: 200)
     let weights: [Int] = Set(voters.map(Self.identity)).compactMap { stake?.weights[$0] }
     guard let stake, weights.count > 1 else { return names }
-    return "\(names) (stake \(weights.reduce(0, +)), quorum \(stake.quorum))"
+    let need: String =
+      stake.weights[Self.identity(of: node)] == nil ? "" : ", quorum \(stake.quorum)"
+    return "\(names) (stake \(weights.reduce(0, +))\(need))"
   }
 
   /// The short names of the clients by their nodes' numbers, if they call themselves by those.

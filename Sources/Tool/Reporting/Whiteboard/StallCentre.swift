@@ -29,7 +29,8 @@ struct StallCentre {
   var sentences: [String] {
     let nodes: [String] = stuck.isEmpty ? live : stuck
     let missed: MissedMessages = MissedMessages(in: events, of: stall, cast, messages)
-    return progress(of: nodes) + missed.sentences(stuck: stuck, states) + silentTimers(of: nodes)
+    return progress(of: nodes) + missed.sentences(stuck: stuck, states)
+      + (cast.hasPrograms ? [] : silentTimers(of: nodes))
   }
 
   /// Takes the node that the obligation names, those that have emitted the fewest awaited facts, or
@@ -80,34 +81,51 @@ struct StallCentre {
     return ["The last progress is at \(last.time): \(cast.short(last.node)) \(deed)."]
   }
 
-  /// The timers that these nodes have used, and that no longer fire.
+  /// The timers that these nodes have used, and that no longer fire, each with its last step.
   private func silentTimers(of nodes: [String]) -> [String] {
-    var texts: [(node: String, text: String)] = []
+    var found: [(node: String, timer: String, fate: String, last: TraceEntry)] = []
     for node in nodes where !stall.down.contains(node) {
       let own: [TraceEntry] = events.filter { $0.node == node }
-      for timer in own.flatMap(\.timers).withoutDuplicates {
-        guard
-          let last = own.last(where: {
-            $0.timers.contains(timer) || $0.action == "timer" && $0.label == timer
-          }), last.microseconds < stall.tailStart
+      for timer in own.flatMap(\.touchedTimers).withoutDuplicates {
+        guard let last = own.last(where: { $0.touchedTimers.contains(timer) }),
+          last.microseconds < stall.tailStart
         else { continue }
-        let place: String = last.time + (last.from == nil ? "" : ", on " + last.label)
         let fate: String =
           if own.contains(where: { $0.action == "start" && $0.step > last.step }) {
             "is not set after the restart"
-          } else if !last.timers.contains(timer) {
-            "fires at \(place), and is not set again"
-          } else if stall.isQuiet, stall.overdueStep == nil {
-            "is cancelled at \(place), and is not set again"
+          } else if last.cancelledTimers.contains(timer) {
+            "is cancelled #, and does not fire \(stall.overdueStep == nil ? "again" : "in time")"
+          } else if last.timers.contains(timer) {
+            "is last set #, and does not fire \(stall.overdueStep == nil ? "after that" : "in time")"
           } else {
-            "is last set or cancelled at \(place), and does not fire \(stall.overdueStep == nil ? "after that" : "in time")"
+            "fires #, and is not set again"
           }
-        texts.append((node, "\(timer) of # \(fate)."))
+        found.append((node, timer, fate, last))
       }
     }
-    return texts.map(\.text).withoutDuplicates.prefix(4).map { text in
-      let nodes: String = cast.list(texts.filter { $0.text == text }.map(\.node))
-      return "The timer " + text.replacing(" of # ", with: " of \(nodes) ")
+    return found.map { [$0.timer, $0.fate, $0.last.label] }.withoutDuplicates.prefix(4).map { key in
+      let alike = found.filter { [$0.timer, $0.fate, $0.last.label] == key }
+      let whose: String = alike.count > 1 ? " for \(cast.short(alike[0].node))" : ""
+      let fate: String = key[1].replacing("#", with: moment(of: alike[0].last, whose, key[0]))
+      return "The timer \(key[0]) of \(cast.list(alike.map(\.node))) \(fate)."
     }
+  }
+
+  /// Such as `at 12 ms (step 17), on ACK from r2`.
+  private func moment(of event: TraceEntry, _ whose: String, _ timer: String) -> String {
+    let time: String = "at \(event.time) (step \(event.step)\(whose))"
+    if let sender = event.from {
+      let message: String = messages.placedText(of: TracedMessage(deliveredBy: event))
+      return "\(time), on \(message) from \(cast.short(sender))"
+    }
+    if event.action == "start" { return time + ", at the start" }
+    return event.action == "timer" && event.label == timer ? time : "\(time), when \(event.input)"
+  }
+}
+
+extension TraceEntry {
+  /// The timers that fire, are set or are cancelled in this step.
+  fileprivate var touchedTimers: [String] {
+    (action == "timer" ? [label] : []) + timers + cancelledTimers
   }
 }

@@ -13,6 +13,7 @@ struct StallSummary {
   private let live: [String]
 
   private static let maxFields = 6
+  private static let maxPlaces: Int = 8
 
   init(
     _ stall: Stall, _ events: [TraceEntry], _ cast: Cast, _ messages: MessageWriter,
@@ -39,12 +40,29 @@ struct StallSummary {
     func indented(_ texts: [String]) -> [String] {
       texts.flatMap { Text.wrapped(Text.truncated($0, to: 650), indent: 2, hanging: 6) }
     }
-    let fields = fields
+    let fields = cast.hasPrograms ? [] : fields
     let centre = StallCentre(stall, events, live: live, cast, messages, states)
     let sentences = indented(centre.sentences)
     return title + indented(habits + stoppedTypes)
       + (sentences.isEmpty ? [] : Text.wrapped(centre.title) + sentences)
+      + (tasks.isEmpty ? [] : ["The tasks that wait in the end:"] + indented(tasks))
       + (fields.isEmpty ? [] : ["The state at the end:"] + indented(fields))
+  }
+
+  /// One line for each place, with the nodes that have tasks there. Those of few nodes go first.
+  private var tasks: [String] {
+    let own = stall.waitingTasks.filter {
+      !stall.down.contains($0.node) && !cast.isByzantine($0.node)
+    }
+    let groups: [(nodes: Int, text: String)] = own.flatMap(\.places).withoutDuplicates.map {
+      place in
+      let counts: [(node: String, count: Int)] = own.map { ($0, $1.count { $0 == place }) }
+        .filter { $0.count > 0 }
+      let names: [String] = counts.map { cast.short($0) + ($1 > 1 ? " (\($1) tasks)" : "") }
+      return (counts.count, "\(Text.list(names, within: 60)): \(place)")
+    }
+    let shown: [String] = groups.sorted { $0.nodes < $1.nodes }.prefix(Self.maxPlaces).map(\.text)
+    return shown + (groups.count > shown.count ? ["… and \(groups.count - shown.count) more"] : [])
   }
 
   private var nodes: [String] {
@@ -100,12 +118,16 @@ struct StallSummary {
   private var stoppedTypes: [String] {
     let late = stall.lateTypes + tail.flatMap(\.sends).map(\.label)
     let seen = stall.types + events.flatMap(\.sends).map(\.label)
+    // Few programs use every kind of packet.
+    func isPacket(_ type: String) -> Bool {
+      cast.hasPrograms && (type.hasPrefix("TCP_") || ["UDP", "ICMP"].contains(type))
+    }
     let lists = [
       (
         "No longer sent",
         cast.messageTypes.filter { seen.contains($0) && !late.contains($0) && !tail.isEmpty }
       ),
-      ("Never sent", cast.messageTypes.filter { !seen.contains($0) }),
+      ("Never sent", cast.messageTypes.filter { !seen.contains($0) && !isPacket($0) }),
     ]
     return lists.filter { !$1.isEmpty }.map { "\($0): \(Text.list($1, within: 80))" }
   }
@@ -152,7 +174,7 @@ struct StallSummary {
   private static func firstDifference(
     of values: [TraceValue?], at path: String, _ writer: ValueWriter
   ) -> (path: String, texts: [String]) {
-    let texts = values.map { $0.map { writer.text(of: $0, room: 100) } ?? "none" }
+    let texts = values.map { $0.map { writer.text(of: $0, room: 100) } ?? ValueWriter.absent }
     guard Set(texts).count == 1 || texts.allSatisfy({ $0.dropFirst().first == "…" }),
       Set(values).count > 1,
       let key = values.flatMap({ $0?.parts ?? [] }).map(\.key).first(where: { key in

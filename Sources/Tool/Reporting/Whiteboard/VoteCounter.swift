@@ -27,8 +27,8 @@ struct VoteCounter {
 
     fileprivate var senders: Set<String> { Set(votes.map { Cast.identity(of: $0.sender) }) }
     /// Such as `VOTE from r0, r1, r2`.
-    func brief(_ cast: Cast) -> String {
-      "\(votes[0].message.label) from \(cast.list(voters: votes.map(\.sender)))"
+    func brief(_ cast: Cast, at node: String) -> String {
+      "\(votes[0].message.label) from \(cast.list(voters: votes.map(\.sender), at: node))"
     }
 
     var repeatsSender: Bool { senders.count < votes.count }
@@ -38,7 +38,9 @@ struct VoteCounter {
     }
 
     /// Such as `VOTE A from r0, r0 and VOTE B from r2`.
-    func text(_ messages: MessageWriter, _ cast: Cast, number: UInt64, isWhole: Bool) -> String {
+    func text(
+      _ messages: MessageWriter, _ cast: Cast, at node: String, number: UInt64, isWhole: Bool
+    ) -> String {
       let position = votes[0].message.position
       let texts = votes.map { vote in
         let other = vote.message.position
@@ -49,12 +51,13 @@ struct VoteCounter {
       }
       let parts = texts.withoutDuplicates.map { text in
         let senders = zip(texts, votes).filter { $0.0 == text }.map(\.1.sender)
-        return "\(text) from \(cast.list(voters: senders))"
+        return "\(text) from \(cast.list(voters: senders, at: node))"
       }
       let label = votes[0].message.label
       let later = parts.dropFirst().map { " and " + $0.trimmingPrefix(label).trimmingPrefix(" ") }
       let whole = parts[0] + later.joined()
-      return parts.count == 1 || whole.count <= 500 ? whole : brief(cast) + ", which differ"
+      return parts.count == 1 || whole.count <= 500
+        ? whole : brief(cast, at: node) + ", which differ"
     }
   }
 

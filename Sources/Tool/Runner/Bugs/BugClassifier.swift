@@ -10,7 +10,7 @@ struct BugClassifier {
   private let lacksAnswers: Bool
   private let record: RunRecord
 
-  /// Returns nil for a failure that has no run to change, such as a trap.
+  /// Returns nil for a failure that has no run to change, such as that of an audit.
   ///
   /// - Parameters:
   ///   - kept: The faults on which the property relies.

@@ -56,7 +56,7 @@ package struct BugFolder: Sendable {
         throw input.refusal(
           "this is a bug of another system, '\(system)'", hint: "give each system its own folder")
       }
-      if bug.isKnown, bug.symptom.property == HuntReport.trapProperty {
+      if bug.isKnown, bug.symptom.property == RuntimeFailure.property {
         throw input.refusal(
           "a trap ends every hunt, so it cannot be known", hint: "fix this bug first")
       }
@@ -106,7 +106,7 @@ package struct BugFolder: Sendable {
 
   /// Runs the files that are marked as known, and returns the bugs that they still show.
   package func knownBugs(jobs: Int, auditor: HuntOptions.Auditor?) -> [KnownBug] {
-    let marked = files.filter(\.bug.isKnown)
+    let marked = files.filter { $0.bug.isKnown && $0.bug.symptom.namesOneBug }
     return marked.compactMap { input, bug in
       KnownBug(bug, in: input, among: marked.map(\.bug.symptom), jobs: jobs, auditor: auditor)
     }

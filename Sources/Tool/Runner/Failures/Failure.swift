@@ -24,7 +24,7 @@ struct Failure: Sendable {
   var explanation: String
   /// Nil if its fields cannot be drawn, or if a saved file has it.
   var run: Run?
-  /// Whether that run still fails if it checks only this property. That of a trap does not.
+  /// Whether that run still fails if it checks only this property.
   var isAlone: Bool = false
   /// The record of the run in which it was found; nil if no milder run can be looked for.
   var record: RunRecord?
@@ -47,8 +47,9 @@ struct Failure: Sendable {
     self.run = run
   }
 
-  static func trap(in run: Run?) -> Failure {
-    Failure(Symptom(property: HuntReport.trapProperty), explanation: "a node trapped", in: run)
+  /// A trap whose step is not known.
+  static func trap(in run: Run?, explanation: String = "a node trapped") -> Failure {
+    Failure(Symptom(property: RuntimeFailure.property), explanation: explanation, in: run)
   }
 
   var property: String { symptom.property }

@@ -23,9 +23,10 @@ extension Recording {
     let last = min(max(min(stall?.endOfStory ?? end, end) + limit / 8, limit), end)
     let later = journal.steps.filter { $0.event > last && $0.event <= end }
     let habits = Dictionary(grouping: later) { [$0.step.nodeNumber, $0.step.typeNumber] }.values
-      .flatMap { $0.suffix(stepsOfHabit) }.map(\.event).sorted()
+      .flatMap { $0.suffix(stepsOfHabit) }.map(\.event)
+    let timers: [UInt64] = journal.lastTimerEvents.filter { $0 <= end }
     return (
-      Array(last - limit + 1...last) + habits,
+      Set(Array(last - limit + 1...last) + habits + timers).sorted(),
       "the steps \(commas: last - limit + 1) to \(commas: last), and the last ones of each node"
     )
   }
@@ -45,6 +46,7 @@ extension Cast {
       stake = (Dictionary(uniqueKeysWithValues: weights), scenario.cluster.quorum)
     }
     messageTypes = schema.messages
+    hasPrograms = schema.implements.contains(.roles)
     for fault in scenario.faults {
       guard case .clock(let skew, let drift) = fault.effect else { continue }
       let offset = "\(durationText(Ticks(skew.magnitude))) \(skew < 0 ? "behind" : "ahead")"

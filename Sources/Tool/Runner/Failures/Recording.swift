@@ -46,6 +46,7 @@ struct Recording {
     scenario =
       (try? scenarioCase.samplingRandomFields(seed: base.seed).scenario) ?? scenarioCase.scenario
     request.findsLastNewFacts = Stall(property.result) != nil
+    request.listsWaitingTasks = request.findsLastNewFacts
     // The logs of whole servers say more than their packets, and need every event.
     request.keptEvents = scenario.roles.isEmpty ? Array(window ?? 0..<0) : nil
     request.comparesStates = false
@@ -116,6 +117,7 @@ struct Recording {
     stall.advance(in: first, until: violation?.microseconds)
     stall.divide(first, types: cast.messageTypes, stepsAfterProgress: Self.stepsAfterProgress)
     stall.down = Set(journal.nodesDown(after: violation?.step ?? .max).map(scenario.name))
+    stall.waitingTasks = first.waitingTasks.map { (scenario.name(of: $0.node), $0.places) }
     return stall
   }
 
@@ -170,6 +172,7 @@ extension TraceEntry {
     entry.sends = []
     entry.writes = []
     entry.timers = []
+    entry.cancelledTimers = []
     return entry
   }
 }

@@ -58,7 +58,7 @@ extension Triage {
         bug.cause = "It comes after a known panic. Its file shows it only in your folder of bugs."
         // Shrinking and the page would follow the earlier panic.
         bug.seed = nil
-      } else {
+      } else if bug.property != RuntimeFailure.property {
         try repeatInSecondProcess(saved)
       }
     } catch {

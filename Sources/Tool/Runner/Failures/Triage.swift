@@ -110,7 +110,7 @@ package struct Triage {
     let scenario: Scenario = plain.cases[0].scenario
     var request: RunRequest = RunRequest(seed: scenario.seeds.first, crypto: scenario.crypto)
     request.isStopped = { deadline.hasPassed }
-    guard let run = try? plain.run(plain.cases[0], request) else { return nil }
+    guard let run = try? plain.runUpToTrap(plain.cases[0], request).outcome else { return nil }
     // The modules only name the actions. The page is about the file's own property.
     let named: LoadedScenario? =
       checksSpecs ? try? load(text, seed: request.seed, path: path, checksSpecs: true) : nil

@@ -173,7 +173,7 @@ struct Hunt {
   private mutating func countResult(of run: HuntedRun, _ hunted: HuntedCase) {
     let executor = hunted.executor(subject: label + "\(state.next)")
     var run = run
-    run.addFailuresBeforeTrap(executor)
+    run.examineTrap(executor)
     guard let row = state.report.strategies.firstIndex(where: { $0.name == run.strategy.rawValue })
     else { return }
     state.report.strategies[row].runs += 1
@@ -231,9 +231,10 @@ struct Hunt {
     else { return [failure] }
     if isFurther { onBug(HuntReport.Violation(failure)) }
     classifier.classify(among: bugs, after: state.report.runs)
-    guard let broken = classifier.brokenRun, !Interrupt.isRequested else {
+    guard var broken = classifier.brokenRun, !Interrupt.isRequested else {
       return [classifier.failure]
     }
+    broken.examineTrap(executor.part("milder"))
     state.report.childFailure = broken.childFailure
     return [classifier.failure] + broken.failures
   }

@@ -29,7 +29,7 @@ extension HuntedRun {
       trappedSeed = request.seed
     case .failure(.child(let failure)):
       let verdict: Verdict = failure.child?.kind == .timedOut ? .inconclusive : .violated
-      let symptom: Symptom = Symptom(property: HuntReport.trapProperty, verdict: verdict)
+      let symptom: Symptom = Symptom(property: RuntimeFailure.property, verdict: verdict)
       failures = [Failure(symptom, explanation: "\(failure)", in: whole)]
       childFailure = failure
     case .failure(.schedule), .failure(.stopped): break
@@ -90,8 +90,10 @@ extension HuntedRun {
     }
     var alone: Failure.Run = whole
     alone.scenario = scenario
-    alone.scenario.chosenProperties =
-      [symptom.property] + unbrokenSafetyProperties(in: whole.scenario, executor)
+    if symptom.property != RuntimeFailure.property {
+      alone.scenario.chosenProperties =
+        [symptom.property] + unbrokenSafetyProperties(in: whole.scenario, executor)
+    }
     alone.scenario.asksForCoverage = false
     failure.take(alone, result, of: executor.system)
     failure.record = record
@@ -112,16 +114,18 @@ extension HuntedRun {
     }
   }
 
-  /// Adds the violations that came before its trap. It forks, so no other thread may be at work.
-  mutating func addFailuresBeforeTrap(_ executor: Executor) {
+  /// Describes its trap, and adds the earlier violations. It forks, so no other thread may work.
+  mutating func examineTrap(_ executor: Executor) {
     guard let scenario, let seed = trappedSeed else { return }
     var request: RunRequest = executor.request(for: scenario, seed: seed)
     request.goal = .allVerdicts
     let trap: RuntimeFailure = executor.locateTrap(in: scenario, request)
-    guard let outcome = executor.outcome(of: scenario, request, before: trap) else { return }
+    guard let outcome = executor.outcome(of: scenario, request, endingAt: trap) else {
+      return failures = [.trap(in: failures.first?.run, explanation: trap.explanation)]
+    }
     let before: HuntedRun = HuntedRun(.success(outcome), of: scenario, request, strategy, executor)
     record = before.record
-    failures = before.failures + failures
+    failures = before.failures
   }
 
   /// Repeats the run with real signatures, and audits its files, unless there is nothing to audit.
@@ -163,10 +167,11 @@ extension Scenario {
     _ symptom: Symptom, _ result: MonitorResult, _ original: RunRequest, _ executor: Executor
   ) -> Scenario? {
     let time: Ticks = Ticks(result.violation?.microseconds ?? 0)
-    if time <= duration { return self }
+    // A trap may be in the monitor of another property.
+    if time <= duration, symptom.property != RuntimeFailure.property { return self }
     var request: RunRequest = original.looking(for: symptom)
     request.maxEventsInDuration = .max
-    return [self, lasting(until: time)].first { scenario in
+    return ([self] + (time > duration ? [lasting(until: time)] : [])).first { scenario in
       let attempt = executor.part("alone for \(scenario.duration)").attempt(scenario, request)
       return (try? attempt.get())?.record.symptoms.contains(symptom) == true
     }

@@ -52,7 +52,9 @@ struct Rerunner {
     var done = 0
     while done < seeds.count, done == 0 || canContinue {
       // The first batches are small, because most searches end early.
-      let size = jobs == 1 ? 1 : min(max(done, 1), jobs * 4)
+      // A run that looks for a trap forks, so no other thread may be at work.
+      let isAlone: Bool = jobs == 1 || request.property == RuntimeFailure.property
+      let size = isAlone ? 1 : min(max(done, 1), jobs * 4)
       let requests = seeds[done...].prefix(size).map(request.with)
       for (request, result) in zip(requests, results(of: requests, in: scenario)) {
         done += 1

@@ -61,7 +61,7 @@ extension ScenarioRunner {
     let system = input.system(of: scenarioCase.scenario)
     let specs = system.checkedSpecs(for: scenarioCase.scenario).map(\.property)
     let names = scenarioCase.scenario.properties.filter { !specs.contains($0) } + specs
-    if let name = options.property, !names.contains(name) {
+    if let name = options.property, !names.contains(name), name != RuntimeFailure.property {
       throw .diagnostics([
         CommandLineText(["shrink", input.reference, "--property", name]).diagnostic(
           RunDiagnostic.unknownProperty, at: 3, "'\(input.reference)' checks no property '\(name)'",
@@ -182,7 +182,9 @@ extension LoadedScenario {
     // A mismatch goes first, because it is the cause of any later violation.
     let all = properties.filter { $0.verdict == .violated }
     let mismatches = all.filter { $0.name.hasPrefix(SpecResult.propertyPrefix) }
-    let violated = (aggregator.leadsWithMismatch ? mismatches : []) + all
+    let violated = ((aggregator.leadsWithMismatch ? mismatches : []) + all).failedFirst {
+      $0.name == RuntimeFailure.property
+    }
     let open = properties.filter { $0.verdict == .presumablyViolated }
     // A violation that the scenario requires comes before one that it only allows.
     let chosen =

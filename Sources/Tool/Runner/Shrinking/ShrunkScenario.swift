@@ -17,6 +17,8 @@ struct ShrunkScenario {
   let keepsFaults: Bool
 
   private var property: String { summary.property }
+  /// No scenario can list or expect a trap.
+  private var isTrap: Bool { property == RuntimeFailure.property }
   private var seed: UInt64 { summary.seed }
   private var caseName: String? { input.hasSingleCase ? nil : summary.caseName }
 
@@ -24,7 +26,7 @@ struct ShrunkScenario {
   var text: String {
     var text = comments + saved.yaml
     if run.steps != nil { text += "\n" + schedule }
-    return text + "\nexpect: {\(property): \(run.verdict.rawValue)}\n"
+    return isTrap ? text : text + "\nexpect: {\(property): \(run.verdict.rawValue)}\n"
   }
 
   /// The scenario without its schedule and expectations.
@@ -32,7 +34,7 @@ struct ShrunkScenario {
     var saved = run.scenario
     let details = input.bug == nil ? [caseName, property, "\(seed)"] : ["shrunk"]
     saved.prepareForSaving(name: [saved.name] + details, seed: run.seed)
-    saved.chosenProperties = [property]
+    if !isTrap { saved.chosenProperties = [property] }
     saved.loadedFiles = run.outcome.loadedFiles
     // After a fix, the run may lack a fault's effect, or the input that a step names.
     saved.asksForCoverage = isStrict

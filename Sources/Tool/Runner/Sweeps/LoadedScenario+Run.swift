@@ -42,14 +42,13 @@ extension LoadedScenario {
     throw .trap(trap)
   }
 
-  /// Makes a run. A trap is no error if a violation has come before it.
+  /// Makes a run. A trap in a step is no error, but a violation.
   package func runUpToTrap(_ scenarioCase: ScenarioCase, _ request: RunRequest) throws(RunFailure)
     -> (outcome: RunOutcome, trap: RuntimeFailure?)
   {
     do { return (try run(scenarioCase, request), nil) } catch {
       guard case .trap(let trap) = error,
-        let outcome = executor(for: scenarioCase).outcome(of: scenarioCase, request, before: trap),
-        !outcome.record.properties.isEmpty
+        let outcome = executor(for: scenarioCase).outcome(of: scenarioCase, request, endingAt: trap)
       else { throw error }
       return (outcome, trap)
     }
@@ -92,11 +91,11 @@ extension Executor {
     locateTrap(in: try scenarioCase.drawing(seed: request.seed).scenario, knowing(request))
   }
 
-  func outcome(of scenarioCase: ScenarioCase, _ request: RunRequest, before trap: RuntimeFailure)
+  func outcome(of scenarioCase: ScenarioCase, _ request: RunRequest, endingAt trap: RuntimeFailure)
     -> RunOutcome?
   {
     guard let drawn = try? scenarioCase.drawing(seed: request.seed) else { return nil }
-    return naming(request.seed).outcome(of: drawn.scenario, knowing(request), before: trap)
+    return naming(request.seed).outcome(of: drawn.scenario, knowing(request), endingAt: trap)
       .map(drawn.completing)
   }
 

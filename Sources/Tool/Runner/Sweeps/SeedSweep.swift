@@ -70,11 +70,11 @@ package struct SeedSweep: Sendable {
     return traps
   }
 
-  /// Returns the part of a seed that came before its trap; nil if it has none.
+  /// Returns the run of a seed up to its trap; nil if it has none.
   func record(before trap: RuntimeFailure) -> RunRecord? {
     if Interrupt.isRequested { return nil }
     let request = RunRequest(seed: trap.seed, crypto: crypto)
-    return executor.outcome(of: scenarioCase, request, before: trap)?.record
+    return executor.outcome(of: scenarioCase, request, endingAt: trap)?.record
   }
 
   /// Runs `size` seeds in parallel. A seed that traps has a nil record, and one that Ctrl-C has

@@ -31,6 +31,8 @@ struct FailureStoryTests {
     case forgets
     /// Replica 0 sends three parts, and replica 1 fails later.
     case parts
+    /// Replica 0 writes and asks at once. Each answer cancels its timer, running or not.
+    case hurries
   }
 
   @Canonical fileprivate struct Replica: ToyNode {
@@ -59,6 +61,11 @@ struct FailureStoryTests {
       case .parts:
         if me == 1 { return context.setTimer(.first, after: .milliseconds(100)) }
         for part in 1...3 as ClosedRange<UInt8> { context.send(.go(value: part), to: NodeID(1)) }
+      case .hurries:
+        guard me == 0 else { return }
+        context.setTimer(.second, after: .milliseconds(30))
+        _ = context.write(.value(1), to: .disk)
+        context.send(.go(value: 1), to: NodeID(1))
       }
     }
 
@@ -66,6 +73,7 @@ struct FailureStoryTests {
     {
       guard case .go(let given) = message else {
         if script == .asksOnce { context.send(.go(value: 7), to: sender) }
+        if script == .hurries { context.cancelTimer(.second) }
         return
       }
       switch script {
@@ -77,6 +85,7 @@ struct FailureStoryTests {
         count += 1
         if count == 3 { context.observe(.chose(value: 4)) }
       case .parts: context.observe(.chose(value: given))
+      case .hurries: context.setTimer(.first, after: .milliseconds(1))
       case .counts, .forgets: break  // They send nothing.
       }
     }
@@ -99,6 +108,9 @@ struct FailureStoryTests {
         _ = context.write(.value(UInt8(count)), to: .disk)
         if context.now > .milliseconds(20) { context.observe(.bad) }
       case .parts: context.observe(.bad)
+      case .hurries:
+        context.send(.ack(value: 0), to: NodeID(0))
+        context.setTimer(.first, after: .milliseconds(1))
       case .votes: break  // It sets no timer.
       }
     }
@@ -148,6 +160,13 @@ struct FailureStoryTests {
         ["r2", "stuck"], ["r2", "go", "7", "r0", "0 ms", "lost"], ["first", "r2", "20 ms"],
         ["value", "7", "r0, r1", "r2"],
       ]),
+    Story(
+      name: "a message before its write, and the step that cancels a timer", system: toy(.hurries),
+      formula: "F owns(node: 0)", fields: links + "n: 2\nduration: 400 ms\nsettle: 1",
+      sentences: [
+        ["r0", "go", "disk", "pending"],
+        ["second", "r0", "cancelled", "11 ms", "step", "ack", "r1"],
+      ]),
   ]
 
   private static let violations: [Story] = [
@@ -155,6 +174,11 @@ struct FailureStoryTests {
       name: "a repeated sender, and the state at the deciding step", system: toy(.votes),
       formula: "G !chose(value: 4)", fields: links + "n: 4",
       sentences: [["r0", "go", "9", "r1, r1, r2", "count 2", "chose", "←"]]),
+    Story(
+      name: "the stake of the voters, and the quorum of a replica",
+      system: .toy(Replica(script: .votes)) { $0.implements.append(.stake) },
+      formula: "G !chose(value: 4)", fields: links + "n: 4\nstake: [10, 20, 30, 40]",
+      sentences: [["r0", "go", "stake 50", "quorum 67"]]),
     Story(
       name: "the headline has values in place of variables", system: toy(.votes),
       formula: "forall j: G (chose(j) -> good)", fields: links + "n: 4",
