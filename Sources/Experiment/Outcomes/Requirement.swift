@@ -38,7 +38,9 @@ package struct Requirement: Canonical {
   /// The same requirement in a report of several cases.
   package func inCase(_ name: String) -> Self {
     var named = self
-    if !reason.isEmpty { named.reason += " in case \(name)" }
+    // Advice follows a semicolon.
+    let end = reason.firstIndex(of: ";") ?? reason.endIndex
+    if !reason.isEmpty { named.reason.insert(contentsOf: " in case \(name)", at: end) }
     return named
   }
 

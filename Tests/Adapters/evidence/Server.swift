@@ -32,7 +32,7 @@ struct Register {
   }
 
   @Sendable static func run(_ node: Node<Message, Fact>) async throws {
-    let isBroken = try !node.durable(Bool.self, in: "disk").isEmpty
+    let isBroken = try node.durable(Bool.self, in: "disk").contains(true)
     if node.flag("breaksAtRestart") { _ = try? await node.persist(true, to: "disk") }
     if node.flag("startsLate") { try await Task.sleep(for: .seconds(3)) }
     var register = Register()

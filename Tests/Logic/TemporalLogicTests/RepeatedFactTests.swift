@@ -119,8 +119,8 @@ struct RepeatedFactTests {
     let again: [Line] = [("asked", 0, 0), ("served", 0, 0), ("paid", 0, 0), ("asked", 0, 0)]
     let idle: [Line] = Array(repeating: ("Asked", 0, 0), count: 5)
     let rows: [(formula: String, more: [Line], verdict: Verdict)] = [
-      ("G (asked -> F served & F paid)", [("served", 0, 0)], .inconclusive),
-      ("G (asked -> F served & F paid)", [("served", 0, 0), ("paid", 0, 0)], .holds),
+      ("G (asked -> (F served & F paid))", [("served", 0, 0)], .inconclusive),
+      ("G (asked -> (F served & F paid))", [("served", 0, 0), ("paid", 0, 0)], .holds),
       ("G (asked -> F (served | paid))", [("paid", 0, 0)], .holds),
       ("G (!asked | F served)", [], .inconclusive),
       ("G (asked -> F (served | crashed(node: 0)))", [("crash", 0, 0)], .holds),

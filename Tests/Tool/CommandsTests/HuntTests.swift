@@ -39,7 +39,7 @@ struct HuntTests {
 
   @Test("A hunt finds a fork that no seed of the scenario shows")
   func finds() throws {
-    #expect(try huntVote("broken") { $0.strategies = [.seeds] }.verdict == .notFound)
+    #expect(try huntVote("broken") { $0.strategies = [.seeds] }.violations.isEmpty)
     let report = try huntVote("broken") {
       $0.strategies = [.swarm]
       $0.seed = TestScale.count(1, quick: 2)

@@ -209,7 +209,7 @@ final class StatusTests {
     try run(Self.vote, "--shard 1/1 --out @/s \(options)")
     let stored = StoredResult.loadAll(below: folder.path + "/s").first { $0.isShard }
     var reader = CanonicalReader(try #require(stored?.record).canonicalBytes)
-    let layouts = [RecordFormat.currentLayout, RecordFormat.layout12, RecordFormat.layout11]
+    let layouts = [RecordFormat.currentLayout] + RecordFormat.released.map(\.differences)
     let value = try RecordLayout(layouts[0]).read("ResultRecord", from: &reader) { _, _ in }
     var writer = CanonicalWriter()
     RecordLayout(layouts.joined(separator: "\n")).write(value, as: "ResultRecord", into: &writer)

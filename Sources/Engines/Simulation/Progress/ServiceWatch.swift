@@ -53,7 +53,8 @@ extension Simulator {
   func watchService(_ metric: Metric, at host: Int, due: UInt64) {
     switch metric {
     case .milestone(.offered, _), .milestone(.started, _):
-      if !service.idleStages.isEmpty { service.noteRequest(of: host, due: Ticks(due)) }
+      guard !service.idleStages.isEmpty, Ticks(due) < plan.duration else { return }
+      service.noteRequest(of: host, due: Ticks(due))
     case .kind(let kind, _): service.noteSending(of: kind)
     case .milestone(.reached(let request, _, completes: true), _):
       if let kind = meter.open[request]?.kind { service.noteSuccess(of: Int(kind), at: Ticks(now)) }

@@ -1,4 +1,4 @@
-import NocturneScenarios
+import NocturneKit
 
 /// A line that a child writes during a step. The step goes on when the child has the answer.
 enum Question {
@@ -55,5 +55,24 @@ enum Question {
     case .choice(let json, _), .call(.sockets(let json)): Array(json.bytes)
     case .call(.file(let json, let after)): Array(json.bytes) + "\(after)".utf8
     }
+  }
+}
+
+extension Question {
+  /// The most options of a choice that a search tries.
+  private static let maxExploredOptions = 1_024
+
+  static func choose(
+    _ json: JSON, _ count: Int, _ isExplored: Bool, _ context: inout Context<External>
+  ) throws(WireError) -> Int {
+    guard !isExplored || count <= Self.maxExploredOptions else {
+      throw json.error(
+        "'check' tries every option of a choice, and this one has more than \(Self.maxExploredOptions)",
+        hint: "add a parameter that makes the choice smaller, and set it under 'check.with'")
+    }
+    guard !isExplored || context.nextScriptedAnswer ?? 0 < count else {
+      throw json.error("the same step has had more options before, so it is not deterministic")
+    }
+    return context.choose(count)
   }
 }

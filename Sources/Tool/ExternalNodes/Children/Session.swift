@@ -17,9 +17,6 @@ final class Session: @unchecked Sendable {
     var key = Fingerprint128(high: 0, low: 0)
   }
 
-  /// The most options of a choice that a search tries.
-  private static let maxExploredOptions = 1_024
-
   let hello: Hello
   let reader: EffectReader
   /// The fields of `start` that are the same for every node.
@@ -227,7 +224,7 @@ final class Session: @unchecked Sendable {
         switch question {
         case .choice(let json, let count):
           Question.answer(
-            choosing: chooses ? try Self.choose(json, count, isExplored, &context) : 0)
+            choosing: chooses ? try Question.choose(json, count, isExplored, &context) : 0)
         case .call(let call): try perform(call, &context)
         }
       }
@@ -308,20 +305,6 @@ final class Session: @unchecked Sendable {
         return conversation.fail(error, in: Array(finding.effect.bytes))
       }
     }
-  }
-
-  private static func choose(
-    _ json: JSON, _ count: Int, _ isExplored: Bool, _ context: inout Context<External>
-  ) throws(WireError) -> Int {
-    guard !isExplored || count <= Self.maxExploredOptions else {
-      throw json.error(
-        "'check' tries every option of a choice, and this one has more than \(Self.maxExploredOptions)",
-        hint: "add a parameter that makes the choice smaller, and set it under 'check.with'")
-    }
-    guard !isExplored || context.nextScriptedAnswer ?? 0 < count else {
-      throw json.error("the same step has had more options before, so it is not deterministic")
-    }
-    return context.choose(count)
   }
 
   private func notePanic(_ report: PanicReport, of node: NodeID) {

@@ -17,10 +17,11 @@ extension RecordFormat {
       unmatchedPatterns:[String] checksOnlySafety:Bool leadsWithMismatch:Bool isUnconfirmed:Bool
     struct CaseReport.EndReasonCount ending:RunRecord.EndReason runs:UInt64
     struct CaseSetup system:String nodes:[CaseSetup.Nodes] regions:[CaseSetup.Region] replicas:Int
-      quorum:Int clients:Int loads:[String] stages:[CaseSetup.Stage] hardware:String network:String
-      duration:Ticks warmup:Ticks faults:[CaseSetup.PlannedFault] stretches:[CaseSetup.Stretch]
-      otherFaults:[String] drawn:[String]
-    struct CaseSetup.Nodes singular:String plural:String count:Int
+      quorum:Int stake:[Int] clients:Int loads:[String] stages:[CaseSetup.Stage] hardware:String
+      computesInNoTime:Bool network:String duration:Ticks warmup:Ticks
+      faults:[CaseSetup.PlannedFault] stretches:[CaseSetup.Stretch] otherFaults:[String]
+      drawn:[String]
+    struct CaseSetup.Nodes singular:String plural:String count:Int stake:Int?
     struct CaseSetup.PlannedFault window:FaultWindow text:String
     struct CaseSetup.Region name:String nodes:[CaseSetup.Nodes]
     struct CaseSetup.Stage name:String from:Ticks until:Ticks first:UInt64 last:UInt64
@@ -36,12 +37,15 @@ extension RecordFormat {
     enum ChildFailure.Kind exited timedOut invalid undescribed nondeterministic
     struct DistinctFailure violation:Violation firstSeed:UInt64 count:UInt64 replay:String
     struct FaultScope assumes:String beyond:[String] untried:[String] causeOfStall:String?
+      unseen:[String]
     struct FaultStatistics kind:String requested:UInt64 injected:UInt64 effective:UInt64
     struct FaultWindow kind:String nodes:String from:Ticks until:Ticks recovery:Ticks?
       longestGap:Ticks? isGapOpen:Bool
     struct FigureRange name:String lowest:UInt64 highest:UInt64 runs:UInt64
+    struct FileDigests folder:String files:[FileDigests.File]
+    struct FileDigests.File path:String digest:String
     struct HuntRecord settings:HuntRecord.Settings command:[String] part:Shard.Part? code:String
-      state:HuntState resumePoint:HuntState?
+      loaded:FileDigests state:HuntState resumePoint:HuntState?
     struct HuntRecord.Settings seed:UInt64 words:[String] strategies:[String] budget:Int
       bugs:String?
     struct HuntReport scenario:String settings:[String] bugFolder:String?
@@ -131,6 +135,7 @@ extension RecordFormat {
       mismatches:UInt64 cases:[CaseReport] canaries:[PlantedBugReport] scaling:[ScalingCurve]
       hasFailedFast:Bool isInterrupted:Bool missing:[String] gaps:[Requirement] furtherSeeds:Int?
     struct RuntimeFailure seed:UInt64 event:TraceEntry? replay:String child:ChildFailure?
+      message:String? places:[String]
     struct ScalingCurve name:String against:String law:ScalingLaw points:[ScalingCurve.Point]
       replay:String
     struct ScalingCurve.Point size:UInt64 whole:UInt64? thousandths:UInt16 isUndecided:Bool
@@ -149,8 +154,8 @@ extension RecordFormat {
       virtualUs:UInt64 ending:RunRecord.EndReason isMet:Bool drawn:[ScenarioFieldValue]
       computed:[ScenarioFieldValue] sample:SeedPerformance?
     struct Setting key:String value:String
-    struct Shard part:Shard.Part code:String sums:[CaseTotals] isStopped:Bool replay:String?
-      failure:String?
+    struct Shard part:Shard.Part code:String loaded:FileDigests sums:[CaseTotals] isStopped:Bool
+      replay:String? failure:String?
     struct Shard.Part number:Int count:Int
     struct Sighting kind:Sighting.Kind name:String path:String isSeen:Bool
     enum Sighting.Kind success stage log connection pattern
@@ -176,9 +181,9 @@ extension RecordFormat {
       label:String view:UInt32 slot:UInt64 length:UInt32 payload:UInt64 forged:String?
       facts:[String] changes:[StateChange] state:[ValuePart] message:[ValuePart]
       sends:[TraceEntry.SentMessage] writes:[TraceEntry.BegunWrite] timers:[String]
-      causes:CausalHistory.DirectCauses? isFromByzantineNode:Bool values:String
-      namedDigest:NamedDigest? log:[String] specActions:[String] note:String isPartitioned:Bool
-      isCorrupted:Bool dropped:[TraceEntry.DroppedMessage]
+      cancelledTimers:[String] causes:CausalHistory.DirectCauses? isFromByzantineNode:Bool
+      values:String namedDigest:NamedDigest? log:[String] specActions:[String] note:String
+      isPartitioned:Bool isCorrupted:Bool dropped:[TraceEntry.DroppedMessage]
     struct TraceEntry.BegunWrite store:String record:[ValuePart]
     struct TraceEntry.DroppedMessage label:String to:String reason:MessageStatistics.DropReason
     struct TraceEntry.SentMessage label:String view:UInt32 slot:UInt64 to:[String]
@@ -207,6 +212,14 @@ extension RecordFormat {
       distinctDigests:UInt64 digest:String replay:String traps:[RuntimeFailure]
       agreesWithRealSignatures:Bool? gaps:[Requirement] checksOnlySafety:Bool leadsWithMismatch:Bool
       isUnconfirmed:Bool
+    struct CaseSetup system:String nodes:[CaseSetup.Nodes] regions:[CaseSetup.Region] replicas:Int
+      quorum:Int clients:Int loads:[String] stages:[CaseSetup.Stage] hardware:String network:String
+      duration:Ticks warmup:Ticks faults:[CaseSetup.PlannedFault] stretches:[CaseSetup.Stretch]
+      otherFaults:[String] drawn:[String]
+    struct CaseSetup.Nodes singular:String plural:String count:Int
+    struct FaultScope assumes:String beyond:[String] untried:[String] causeOfStall:String?
+    struct HuntRecord settings:HuntRecord.Settings command:[String] part:Shard.Part? code:String
+      state:HuntState resumePoint:HuntState?
     struct HuntReport scenario:String settings:[String] bugFolder:String?
       bugFiles:[HuntReport.BugFile] faultScopes:[FaultScope] specTexts:[String]
       strategies:[HuntReport.Strategy] skipped:[HuntReport.Skipped]
@@ -218,6 +231,16 @@ extension RecordFormat {
       childFailure:RuntimeFailure?
     struct MonitorResult verdict:Verdict violation:Violation? obligation:String?
       pendingSince:UInt64?
+    struct RuntimeFailure seed:UInt64 event:TraceEntry? replay:String child:ChildFailure?
+    struct Shard part:Shard.Part code:String sums:[CaseTotals] isStopped:Bool replay:String?
+      failure:String?
+    struct TraceEntry step:UInt64 microseconds:UInt64 action:String node:String from:String?
+      label:String view:UInt32 slot:UInt64 length:UInt32 payload:UInt64 forged:String?
+      facts:[String] changes:[StateChange] state:[ValuePart] message:[ValuePart]
+      sends:[TraceEntry.SentMessage] writes:[TraceEntry.BegunWrite] timers:[String]
+      causes:CausalHistory.DirectCauses? isFromByzantineNode:Bool values:String
+      namedDigest:NamedDigest? log:[String] specActions:[String] note:String isPartitioned:Bool
+      isCorrupted:Bool dropped:[TraceEntry.DroppedMessage]
     """
 
   static let layout12 = """

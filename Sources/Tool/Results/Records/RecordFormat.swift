@@ -23,7 +23,7 @@ struct RecordFormat: Sendable {
   static let released = [
     RecordFormat(
       number: 15, version: "0.3.0", differences: layout15,
-      lacks: "which patterns never matched"),
+      lacks: "the stake, which patterns never matched, or the message and the line of a trap"),
     RecordFormat(
       number: 12, version: "0.2.0", differences: layout12,
       lacks: "whether only safety was checked, or the setup and the parts of a run"),

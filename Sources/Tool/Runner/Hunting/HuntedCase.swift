@@ -257,11 +257,7 @@ struct HuntedCase: Sendable {
     }
     let drawn = scenario.properties
     scenario = excusingProgress(in: scenario, addedTo: written)
-    // It comes last, because the parameters of the run decide which properties apply.
-    if demandsProgress, awaitsAnswers(in: scenario) { scenario.alsoCheck(RequestWaits.property) }
-    if watchesSignatures, scenario.changesMessages {
-      scenario.alsoCheck(SignaturesVerified.property)
-    }
+    addDefaultChecks(to: &scenario, demandsProgress: demandsProgress)
     let due = scenario.properties.filter {
       demands[$0]?.isLiveness == true && !leftOut.contains($0)
     }
@@ -295,6 +291,14 @@ struct HuntedCase: Sendable {
     run.untried = untried
     run.work = works.reduce(0, +)
     return run
+  }
+
+  /// Call it last, because the parameters of the run decide which properties apply.
+  private func addDefaultChecks(to scenario: inout Scenario, demandsProgress: Bool) {
+    if demandsProgress, awaitsAnswers(in: scenario) { scenario.alsoCheck(RequestWaits.property) }
+    if watchesSignatures, scenario.changesMessages {
+      scenario.alsoCheck(SignaturesVerified.property)
+    }
   }
 
   /// Without a property of safety, a run that ends early would only look for panics.

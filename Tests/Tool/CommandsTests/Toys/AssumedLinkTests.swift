@@ -95,7 +95,7 @@ struct AssumedLinkTests {
   ) throws -> JSON {
     try bench.expect(
       finds ? .unmet : .met, "hunt", choice, "--set", set, "--fail-fast=1", "--budget=1",
-      "--jobs=1", "--runs=\(finds ? 200 : TestScale.count(200, quick: 4))",
+      "--jobs=1", "--runs=\(finds ? 200 : TestScale.count(200, quick: 20))",
       sourceLocation: sourceLocation)
   }
 

@@ -50,7 +50,8 @@ struct HuntDeadlineTests {
     _ exit: ExitCode, _ system: SystemEntry, _ fields: String, strategy: String = "seeds",
     sourceLocation: SourceLocation = #_sourceLocation
   ) throws -> [String] {
-    try Workbench(system, fields).expect(
+    // So few runs need not have a fault.
+    try Workbench(system, fields + "\nrequireCoverage: false").expect(
       exit, "hunt", "--strategy", strategy, "--runs=\(TestScale.count(3, quick: 1))", "--budget=1",
       "--jobs=1",
       sourceLocation: sourceLocation

@@ -41,7 +41,7 @@ struct HuntMergeTests {
   @Test("A missing shard is no pass")
   func missingShard() throws {
     let project = try PlantedPairs.Project(replicas: 2)
-    let hunt = "hunt @/s.yaml --strategy seeds --runs 9 --shard "
+    let hunt = "hunt @/s.yaml --strategy seeds --set requireCoverage=false --runs 9 --shard "
     try project.expect(.met, of: hunt + "2/3")
     let merged = try project.expect(.inconclusive, of: "merge @/results")
     #expect(merged.texts(at: "notChecked.*.subject") == ["missing shards"])

@@ -43,7 +43,7 @@ struct RequestsAnsweredTests {
   private func hunt(_ exit: ExitCode, _ bench: borrowing Workbench, _ setting: String = "n=1")
     throws -> JSON
   {
-    let runs = exit == .unmet ? 100 : TestScale.count(100, quick: 4)
+    let runs = exit == .unmet ? 100 : TestScale.count(100, quick: 12)
     let budget = TestScale.count(6000, quick: 1)
     return try bench.expect(
       exit, "hunt", "--runs=\(runs)", "--budget=\(budget)", "--fail-fast=1", "--jobs=1", "--set",
@@ -119,12 +119,13 @@ struct RequestsAnsweredTests {
       let (dead, byzantine) = (draw(), draw() / 2)
       let (mayDie, mayLie, live) = (1 + draw(), draw(), 1 + draw())
       // The last replicas die, or stay outside the core.
-      let loss =
-        dead == 0
-        ? ""
-        : draw() == 0
-          ? "liveness: {after: 5 ms, core: replicas 0..\(8 - dead)}"
-          : "\(draw() == 0 ? "pauses" : "crashes"): [{node: replicas \(9 - dead)..8, at: 1 ms}]"
+      let last = "node: replicas \(9 - dead)..8, at: 1 ms"
+      let losses = [
+        "crashes: [{\(last)}]", "pauses: [{\(last), until: never}]",
+        "liveness: {after: 5 ms, core: replicas 0..\(8 - dead)}",
+      ]
+      // A smaller core would be filled up.
+      let loss = dead == 0 ? "" : losses[draw() % (dead + byzantine <= mayDie ? 3 : 2)]
       let behaviour = draw() == 0 ? "twins" : "silent"
       let text = """
         n: 9

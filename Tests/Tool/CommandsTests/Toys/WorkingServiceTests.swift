@@ -32,7 +32,7 @@ struct WorkingServiceTests {
     let rows: [(refused: Int?, fields: String, gaps: [String])] = [
       (nil, many, []),
       (1, many, ["success.write"]),
-      (1, many + "expect: {write.throughput: 0}", []),
+      (1, many + "expect: {write.throughput: 0/s}", []),
       (1, "clients: {mix: {write: 1}}", ["completed"]),
       (1, "clients: {mix: {read: 1}}", []),
       (nil, "clients: {load: {commands: 1}}", []),
@@ -76,7 +76,7 @@ struct WorkingServiceTests {
     for seed in 0..<TestScale.count(60, quick: 10) {
       var random = RandomStream(seed: UInt64(seed), name: "service", index: 0)
       let start = Ticks.milliseconds(100 * random.randomBelow(14))
-      let fault = random.randomBelow(5) == 0 ? nil : 100 * random.randomBelow(10) + 50
+      let fault = seed.isMultiple(of: 5) ? nil : 100 * random.randomBelow(10) + 50
       let faults = fault.map { "pauses: [{node: replica 0, at: \($0) ms, until: \($0 + 1) ms}]" }
       let load = "clients: {mix: {read: 1}, lanes: 20, load: {rate: 10/s}}"
       let hasClients = seed.isMultiple(of: 2)
@@ -104,7 +104,7 @@ struct WorkingServiceTests {
       let bench = try Workbench(payer, "n: 1\nduration: 1 s\n" + restart)
       #expect(try gaps(bench, "run") == (second == 7 ? ["P"] : []))
       #expect(try gaps(bench, "hunt", "--runs=3") == (second == 7 ? ["P"] : []))
-      try Workbench(payer, "n: 1\ncheck: {crash: 1, restart: 1}")
+      try Workbench(payer, "n: 1\ncheck: {budgets: {crash: 1, restart: 1}}")
         .expect(second == 7 ? .inconclusive : .met, "check")
     }
   }
