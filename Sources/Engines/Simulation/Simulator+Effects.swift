@@ -182,7 +182,7 @@ extension Simulator {
     if !triggers.isEmpty, change != .unlatch { fireTriggers(after: .fact(label), at: host) }
     guard hosts[host].isCorrect else { return nil }
     tally.emitted[Int(label)] += 1
-    if awaitsFact, change != .unlatch { watchService(fact: label) }
+    if !service.awaitedFacts.isEmpty, change != .unlatch { watchService(fact: label) }
     if hosts[host].recoveryFact == label, change != .unlatch { hosts[host].recoveryFact = nil }
     return RunPosition(step: step, microseconds: now, node: hosts[host].identity.index)
   }

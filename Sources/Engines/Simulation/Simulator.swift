@@ -98,8 +98,6 @@ public final class Simulator {
   /// Nil unless the run checks that requests get answers.
   var requestWaits: RequestWaits?
   var service = ServiceWatch()
-  /// Whether ``service`` begins with a fact.
-  let awaitsFact: Bool
   /// The last time at which the partitions of rounds apply, if no GST ends them.
   let endOfRounds: Ticks
   var isInLivenessPhase = false
@@ -177,7 +175,7 @@ public final class Simulator {
     self.plan = plan
     livenessPhaseStart = plan.schedule?.startsLivenessPhase == true ? nil : plan.livenessPhase?.at
     hostCount = count
-    awaitsFact = if case .fact = plan.signOfService { true } else { false }
+    if case .facts(let labels) = plan.signOfService { service.awaitedFacts = labels }
     service.idleStages = plan.stages
     endOfRounds = plan.synchrony == nil && plan.livenessPhase == nil ? plan.duration : .never
     injectsMessages = plan.schedule?.injectsMessages == true

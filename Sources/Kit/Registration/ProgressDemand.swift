@@ -11,6 +11,8 @@ package struct ProgressDemand: Equatable, Sendable {
   package var isLiveness = false
   /// Whether it can fail only in that way, and is never violated by a finite run.
   package var canOnlyStall = false
+  /// Whether a finite run can violate it, other than by a missed deadline.
+  package var hasSafetyPart = false
   /// Whether no single event meets it, as in `G F p` and `F G p`.
   package var isEndless = false
   /// Whether it has a time bound that no liveness phase changes, as in `F[<=1s] p`.
@@ -38,6 +40,7 @@ extension ProgressDemand {
     guard let formula else { return }
     isLiveness = formula.isLiveness
     canOnlyStall = formula.isLiveness && !formula.hasSafetyPart && !formula.hasTimeBound
+    hasSafetyPart = formula.hasSafetyPart
     isEndless = formula.isEndless
     hasOwnDeadline = formula.hasTimeBound(otherThan: "within")
     awaitsHealing = formula.names("healed")

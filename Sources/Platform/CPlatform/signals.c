@@ -85,7 +85,7 @@ static struct sigaction previous_actions[NSIG];
 static int trap_pipe = -1;
 static bool wants_backtrace = true, wants_site;
 
-// Writes the two innermost addresses in the program's own code, below the handler of the signal.
+// Writes the innermost addresses in the program's own code, below the handler of the signal.
 static void write_site(void) {
   uint64_t site[NOCTURNE_TRAP_SITE_BYTES / sizeof(uint64_t)] = {0};
 #ifdef __GLIBC__
@@ -93,7 +93,7 @@ static void write_site(void) {
   void *frames[32];
   size_t found = 0;
   bool is_below_handler = false;
-  for (int i = 0, count = backtrace(frames, 32); i < count && found < 2; i++) {
+  for (int i = 0, count = backtrace(frames, 32); i < count && found < sizeof site / sizeof *site; i++) {
     char *address = frames[i];
     bool is_own = &__executable_start <= address && address < &etext;
     if (is_own && is_below_handler) site[found++] = (uintptr_t)address;

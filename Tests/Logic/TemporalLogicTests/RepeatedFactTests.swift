@@ -58,7 +58,7 @@ struct RepeatedFactTests {
     }
   }
 
-  @Test("A sum has no verdict once a node has repeated a fact since its start")
+  @Test("A sum has no verdict once a node has repeated a fact, even after a crash")
   func sums() throws {
     var random = RandomStream(seed: 1, name: "sums", index: 0)
     var seen: Set<Verdict> = []
@@ -67,11 +67,7 @@ struct RepeatedFactTests {
       var own: [UInt16: [Int64]] = [:]
       var all: Set<Int64> = []
       var expected = Verdict.holds
-      for line in lines where expected == .holds {
-        if line.name == "crash" {
-          own[line.node] = []
-          continue
-        }
+      for line in lines where expected == .holds && line.name == "paid" {
         if own[line.node, default: []].contains(line.key) { expected = .inconclusive }
         own[line.node, default: []].append(line.key)
         all.insert(line.key)
@@ -88,7 +84,7 @@ struct RepeatedFactTests {
     var random = RandomStream(seed: 1, name: "waits", index: 0)
     var seen: Set<Verdict> = []
     for round in 0..<150 {
-      let lines = randomLines(["asked", "served"], nodes: 1, &random)
+      let lines = randomLines(["asked", "served"], nodes: 2, &random)
       let isKeyed = round.isMultiple(of: 2)
       let formula =
         isKeyed ? "forall k: G (asked(key: k) -> F served(key: k))" : "G (asked -> F served)"

@@ -31,6 +31,11 @@ struct LogPatternTests {
         ["Block { height: 1, id: Id(7) }"]
       ),
       ("block Digest({b})", "block Digest(a0 f3)", ["a0 f3"]),
+      ("block {b}", "block types::Block {id: a0} is final", ["types::Block {id: a0}"]),
+      ("block {b}", "block <Block a0> is final", ["Block a0"]),
+      ("block {b}", "block <<1,2>>", ["1,2"]),
+      ("block {b}", "block `a b`", ["a b"]),
+      ("block {b}", "block a<b", ["a<b"]),
       ("block {b}", "block [7, 1]", ["7, 1"]),
       ("block {b}", "block [7, 1", ["[7, 1"]),
       ("block {b}", "block b'a b'", ["b'a b'"]),

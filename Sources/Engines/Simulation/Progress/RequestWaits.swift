@@ -42,9 +42,8 @@ package struct RequestWaits {
     case .milestone(.reached(let request, _, completes: true), _):
       _ = errors.remove(request)
       dropEndedWaits()
-    case .programEnded:
-      endedPrograms.insert(NodeID(host))
-      abandonRequests(of: host)
+    // A client that gives up on its open requests has not been served.
+    case .programEnded: endedPrograms.insert(NodeID(host))
     default: break
     }
   }

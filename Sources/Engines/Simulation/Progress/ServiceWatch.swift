@@ -7,8 +7,8 @@ import NocturneOutcomes
 package enum SignOfService: Equatable, Sendable {
   /// A request succeeds.
   case success
-  /// A correct node emits a fact with one of these labels.
-  case fact([UInt8])
+  /// Correct nodes have emitted a fact from each of these lists of labels.
+  case facts([[UInt8]])
   /// A server accepts a connection of a client's program.
   case connection
 }
@@ -21,6 +21,8 @@ struct ServiceWatch {
   private(set) var successes: OrderedMap<Int, Ticks> = OrderedMap()
   /// The stages of a load in which no request has been due.
   var idleStages: [StagePlan] = []
+  /// Those of `SignOfService.facts` that have not come yet.
+  var awaitedFacts: [[UInt8]] = []
   var isWithinDuration: Bool = true
 
   mutating func noteRequest(of host: Int, due: Ticks) {
@@ -46,7 +48,8 @@ extension Simulator {
   /// A restart only ends a fault, and a wrong clock and a twin are counted before the run.
   private var faultsSoFar: UInt64 {
     let kinds: [FaultKind] = FaultKind.allCases.filter { ![.restart, .clock, .twin].contains($0) }
-    return (kinds.map { tally[$0] } + tally.byBehaviour).reduce(0) { $0 + $1.injected }
+    let requests: UInt64 = UInt64(operatorTimers.count(where: \.hasFired))
+    return (kinds.map { tally[$0] } + tally.byBehaviour).reduce(requests) { $0 + $1.injected }
   }
 
   /// Takes a metric of a correct node, before the meter does.
@@ -67,7 +70,8 @@ extension Simulator {
 
   @inline(never)
   func watchService(fact label: UInt8) {
-    if case .fact(let labels) = plan.signOfService, labels.contains(label) { beginService() }
+    service.awaitedFacts.removeAll { $0.contains(label) }
+    if service.awaitedFacts.isEmpty { beginService() }
   }
 
   private func beginService() {

@@ -1,12 +1,16 @@
 import NocturneDeterminism
+import NocturneFaults
 import NocturneOutcomes
 
 // What the clients of a run should have done.
 extension Scenario {
-  /// The stages of the loads that have a rate above zero.
+  /// The stages of correct clients that have a rate above zero.
   package var sendingStages: [StagePlan] {
     guard schedule == nil else { return [] }
-    return activeClientGroups.flatMap { group in
+    let staged: [ClientGroup] = clientGroups.filter {
+      !$0.load.stages.isEmpty && !$0.nodes.subtracting(faultPlan.byzantine).isEmpty
+    }
+    return staged.flatMap { group in
       group.load.timedStages.filter { $0.first.rate != nil || $0.last.rate != nil }.map {
         StagePlan(
           $0.name, path: "\(group.path).load.stages.\($0.name)", clients: group.nodes, time: $0.time

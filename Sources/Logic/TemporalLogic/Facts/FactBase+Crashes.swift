@@ -25,7 +25,7 @@ extension FactBase {
 
   /// Whether the change can affect a proposition that a formula uses.
   func isAffected(by change: NodeChange) -> Bool {
-    if change == .crash, summed != nil { return true }
+    if change == .crash, summed?.replayed.isEmpty == false { return true }
     return projections.contains {
       $0.proposition == schema.crashed
         || change == .crash && schema.propositions[$0.proposition].lifetime == .revocable
@@ -38,7 +38,7 @@ extension FactBase {
       let values = FactValues(UInt64(node.index))
       if change == .crash { insert(crashed, values) } else { revoke(crashed, values) }
     }
-    if change == .crash { summed?.forgetFacts(of: node) }
+    if change == .crash { summed?.forgetEvents(of: node) }
     guard change == .crash, let held = holders?.elements else { return }
     for fact in held.reversed() where fact.value.contains(node) {
       holders?[fact.key]?.remove(node)

@@ -3,16 +3,19 @@ import NocturneDeterminism
 /// The latched facts that a `sum` reads. It counts equal facts once, so a repeat would be lost.
 struct SummedFacts: Sendable {
   let propositions: [Int]
-  /// The nodes that have emitted each fact since their start. A recovery may emit it again.
+  /// Those of a ledger's events. A replica that recovers applies the same events again.
+  let replayed: [Int]
+  /// The nodes that have emitted each fact.
   private var emitters: OrderedMap<HeldFact, NodeSet> = OrderedMap()
   /// The propositions of which one node has emitted a fact twice.
   private(set) var repeated: [Int] = []
 
   /// Returns nil if there is nothing to watch.
-  init?(_ properties: [ParsedProperty], _ schema: FactSchema) {
+  init?(_ properties: [ParsedProperty], _ schema: FactSchema, ofEvents: Range<Int>) {
     propositions = properties.flatMap(\.summedPropositions).filter {
       schema.propositions[$0].lifetime == .latched
     }
+    replayed = propositions.filter(ofEvents.contains)
     if propositions.isEmpty { return nil }
   }
 
@@ -24,8 +27,10 @@ struct SummedFacts: Sendable {
     repeated.append(fact.proposition)
   }
 
-  mutating func forgetFacts(of node: NodeID) {
-    for fact in emitters.keys { emitters[fact]?.remove(node) }
+  mutating func forgetEvents(of node: NodeID) {
+    for fact in emitters.keys where replayed.contains(fact.proposition) {
+      emitters[fact]?.remove(node)
+    }
   }
 
   /// The tables have the facts themselves.

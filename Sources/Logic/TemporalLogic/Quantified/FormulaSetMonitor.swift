@@ -26,7 +26,7 @@ package struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitori
       return plan
     }
     base = FactBase(Projection.schema, projections: layout.projections)
-    base.summed = SummedFacts(properties, Projection.schema)
+    base.summed = SummedFacts(properties, Projection.schema, ofEvents: Projection.eventPropositions)
     monitors = plans.map { ParametricMonitor($0) }
     var reevaluationRules = [[(monitor: Int, rule: ReevaluationRule)]](
       repeating: [], count: layout.projections.count)

@@ -323,6 +323,8 @@ struct ParametricMonitor: Sendable {
     base.lostFact(of: plan.property).map {
       "two facts '\(base.schema.propositions[$0].name)' are equal, and the 'sum' of "
         + "\(plan.property.name) counts them once; give that fact a field with an ID of its own"
+        + (base.summed?.replayed.contains($0) == true
+          ? "" : ", or the lifetime 'durable' if a repeat means the same")
     }
   }
 

@@ -15,7 +15,7 @@ struct RepeatedPremises: Sendable {
   }
 
   private let waits: [FormulaWait]
-  /// Each node's premises, as far as the formula tells them apart.
+  /// The premises so far, as far as the formula tells them apart.
   private var seen: FingerprintSet = FingerprintSet()
   /// The goals that a line has made true for good, although no pattern asks for that.
   private var lastingGoals: [Int] = []
@@ -35,7 +35,7 @@ struct RepeatedPremises: Sendable {
     for (number, wait) in waits.enumerated() {
       for bindings in monitor.matches(of: fact, among: wait.premises) where !fact.isSaidToLast {
         let key: UInt64 = FactValues(
-          UInt64(number), UInt64(fact.proposition), UInt64(moment.node),
+          UInt64(number), UInt64(fact.proposition),
           monitor.valuesOfForallVariables(bindings).hash
         ).hash
         let next: Repeat = Repeat(

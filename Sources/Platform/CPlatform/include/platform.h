@@ -100,8 +100,8 @@ void nocturne_set_trap_label(const char *label);
 const char *nocturne_trap_label(void);
 /// Makes this process die with `parent`, and report trap labels to `pipe`, each ending in 0.
 void nocturne_become_worker(pid_t parent, int pipe, bool backtrace);
-/// The length of the two addresses by which a probe tells the places of traps apart.
-#define NOCTURNE_TRAP_SITE_BYTES 16
+/// The length of the innermost addresses by which a probe tells the places of traps apart.
+#define NOCTURNE_TRAP_SITE_BYTES 96
 /// Forks a worker whose output is discarded. Returns like fork. The caller must be the only thread.
 ///
 /// With `details`, its standard error goes to `pipe` too, and the site of a trap follows the label.

@@ -78,11 +78,12 @@ struct LogValue {
     guard position < text.endIndex else { return nil }
     let word: ArraySlice<UInt8> = text[..<position]
     let rest: ArraySlice<UInt8> = text[position...]
-    // Rust prints a structure as `Block { height: 1 }`.
-    if rest.starts(with: " { ".utf8), (0x41...0x5A).contains(word.first ?? 0) {
+    // A structure follows the name of its type, as in `Block { height: 1 }`. JSON does not.
+    if rest.starts(with: " {".utf8), !rest.starts(with: " {\"".utf8), isNameOfType(word) {
       return enclosure(rest.dropFirst())?.end ?? text.endIndex
     }
     let byte: UInt8 = text[position]
+    if "<`".utf8.contains(byte), let end = enclosure(rest)?.end { return end }
     if "([{".utf8.contains(byte) { return enclosure(rest)?.end ?? text.endIndex }
     if "\"'".utf8.contains(byte) || rest.starts(with: "\\\"".utf8) {
       // Elsewhere a quote ends a string around the word, as in JSON, or is an apostrophe.
@@ -92,6 +93,11 @@ struct LogValue {
       return word.isEmpty || isPrefixed ? enclosure(rest)?.end ?? text.endIndex : nil
     }
     return byte > space && !",;)]}".utf8.contains(byte) ? position + 1 : nil
+  }
+
+  private static func isNameOfType(_ word: ArraySlice<UInt8>) -> Bool {
+    let name: ArraySlice<UInt8>? = word.split { ":.".utf8.contains($0) }.last
+    return (0x41...0x5A).contains(name?.first ?? 0)
   }
 
   /// The quotes or brackets with which a text begins; nil if there are none, or they stay open.
@@ -111,7 +117,7 @@ struct LogValue {
 
   /// The position of a closing quote or bracket, past escapes, inner brackets and inner strings.
   private static func index(of closer: UInt8, in text: ArraySlice<UInt8>) -> Int? {
-    let isQuote: Bool = "\"'".utf8.contains(closer)
+    let isQuote: Bool = "\"'`".utf8.contains(closer)
     var depth: Int = 0
     var position: Int = text.startIndex
     while position < text.endIndex {
@@ -126,7 +132,7 @@ struct LogValue {
   }
 
   private static func closer(of opener: UInt8) -> UInt8? {
-    zip("\"'([{".utf8, "\"')]}".utf8).first { $0.0 == opener }?.1
+    zip("\"'`([{<".utf8, "\"'`)]}>".utf8).first { $0.0 == opener }?.1
   }
 
   private static func content(of text: ArraySlice<UInt8>) -> ArraySlice<UInt8> {

@@ -27,22 +27,32 @@ extension HuntedCase {
   func findSignOfService() -> (sign: SignOfService, text: String)? {
     let scenario = scenarioCase.scenario
     if scenario.awaitsAnswers { return (.success, "the first success") }
-    func sign(of names: [String]) -> (sign: SignOfService, text: String)? {
-      let labels = schema.emittedFacts.indices.filter { names.contains(schema.emittedFacts[$0]) }
-      let words = labels.map { "'\(schema.emittedFacts[$0])'" }.joined(separator: " or ")
-      return labels.isEmpty ? nil : (.fact(labels.map { UInt8($0) }), "the first " + words)
+    func sign(of goals: [[String]]) -> (sign: SignOfService, text: String)? {
+      let facts = schema.emittedFacts
+      let labels = goals.map { names in facts.indices.filter { names.contains(facts[$0]) } }
+        .filter { !$0.isEmpty }.withoutDuplicates
+      let words = labels.map {
+        "the first " + $0.map { "'\(facts[$0])'" }.joined(separator: " or ")
+      }
+      return labels.isEmpty
+        ? nil : (.facts(labels.map { $0.map { UInt8($0) } }), words.joined(separator: " and "))
     }
     let mustHold = scenario.properties.filter { name in
       !scenario.mayStayOpen(name) && !scenario.allows(.violated, for: name)
         && !scenario.allows(.presumablyViolated, for: name)
     }
+    // A formula that only a fault exercises cannot say when the system begins to work.
+    let goals = mustHold.filter { !profile.vacuous.contains($0) }.map {
+      demand(of: $0).awaitedFacts
+    }
+    let anyGoal = mustHold.flatMap { demand(of: $0).awaitedFacts }
+    if let awaited = sign(of: goals) ?? sign(of: [anyGoal]) { return awaited }
     let connects = profile.sightings.contains {
       $0.kind == .connection && scenario.demands.requires($0)
     }
-    if let awaited = sign(of: mustHold.flatMap { demand(of: $0).awaitedFacts }) { return awaited }
     return connects
       ? (.connection, "the first connection of a client")
-      : sign(of: scenario.roles.compactMap(\.value.awaitedFact))
+      : sign(of: scenario.roles.compactMap(\.value.awaitedFact).map { [$0] })
   }
 
   /// - Parameter afterKnownPanics: Whether a known panic may have kept runs from checking anything.

@@ -11,11 +11,15 @@ extension HuntedCase {
       && schema.isPropertyApplicable(RequestWaits.property, scenario.parameters, scenario.cluster)
   }
 
-  /// Leaves out the formulas of progress, if the added faults are among those beside which the
-  /// system claims only safety. One that names `crashed` says itself what it expects then.
-  func excusingProgress(in scenario: Scenario, addedTo written: Scenario) -> Scenario {
-    guard scenario.excusesProgress, !written.excusesProgress else { return scenario }
-    return keeping(in: scenario) { !$0.isLiveness || $0.namesCrashed }
+  /// Takes the demands of progress from a run whose added faults are among those beside which the
+  /// system claims only safety. A formula that names `crashed` says itself what it expects then.
+  ///
+  /// - Returns: The formulas that stay for their safety, and whose stalls do not count.
+  func excuseProgress(in scenario: inout Scenario, addedTo written: Scenario) -> [String] {
+    guard scenario.excusesProgress, !written.excusesProgress else { return [] }
+    func isExcused(_ demand: ProgressDemand) -> Bool { demand.isLiveness && !demand.namesCrashed }
+    scenario = keeping(in: scenario) { !isExcused($0) || $0.hasSafetyPart }
+    return scenario.properties.filter { isExcused(demand(of: $0)) }
   }
 
   /// Returns the scenario with only those of its properties whose demands pass a test.

@@ -256,10 +256,10 @@ struct HuntedCase: Sendable {
       return Run(strategy: strategy, refusal: error.message, work: profile.eventCount)
     }
     let drawn = scenario.properties
-    scenario = excusingProgress(in: scenario, addedTo: written)
+    let excused = excuseProgress(in: &scenario, addedTo: written)
     addDefaultChecks(to: &scenario, demandsProgress: demandsProgress)
     let due = scenario.properties.filter {
-      demands[$0]?.isLiveness == true && !leftOut.contains($0)
+      demands[$0]?.isLiveness == true && !(leftOut + excused).contains($0)
     }
     // A run that is busy without an attacker or added time may have a stuck node that polls.
     let isPlain = scenario.byzantineNodes.isEmpty && scenario.duration == written.duration
@@ -280,7 +280,7 @@ struct HuntedCase: Sendable {
       demandsProgress
       ? runWithProgress(scenario, order.recipe, simulate: simulate)
       : simulate(keeping(in: scenario) { !$0.isLiveness })  // It then ends with its duration.
-    if !demandsProgress { run.failures.removeAll { $0.verdict == .presumablyViolated } }
+    run.excuseStalls { !demandsProgress || excused.contains($0) }
     if mustEnd, !run.hasNewSymptom, !run.endsAtKnownPanic, let record = run.record,
       record.ending.limit != nil, record.events < maxEvents
     {

@@ -102,6 +102,13 @@ struct HuntedRun: Sendable {
     return true
   }
 
+  /// Drops the stalls of the properties that pass a test.
+  mutating func excuseStalls(of isExcused: (String) -> Bool) {
+    let count = failures.count
+    failures.removeAll { $0.verdict == .presumablyViolated && isExcused($0.property) }
+    if failures.count < count { record?.measured.progress = nil }
+  }
+
   func result(of property: String) -> MonitorResult? { record?.result(of: property) }
 
   /// A node that has panicked does nothing more, so a later lack of progress shows no other bug.

@@ -29,6 +29,8 @@ struct RunProfile: Sendable {
   /// The rare facts, and the types of message that few servers send in a round.
   private(set) var leaderEvents: [Event] = []
   let sightings: [Sighting]
+  /// The properties that the run has not exercised.
+  let vacuous: [String]
 
   private static let sampleSize = 2_000
   private static let bulkSize: Int = 100
@@ -45,6 +47,7 @@ struct RunProfile: Sendable {
   init(_ outcome: RunOutcome?, _ scenario: Scenario, _ schema: SystemSchema) {
     let record = outcome?.record ?? RunRecord(seed: 0)
     sightings = record.sightings
+    vacuous = record.properties.filter { $0.result.verdict == .vacuous }.map(\.name)
     let work = Self.withoutPolling(Self.withoutBulkWrites(outcome?.captured ?? []))
     let trace = work.prefix(Self.sampleSize)
     eventCount = record.events

@@ -91,6 +91,44 @@ struct WorkingServiceTests {
     #expect(seen.count == 3)
   }
 
+  @Test("An early fact of one formula does not stand in for the late one of another")
+  func lateGoal() throws {
+    let system = ToyService.replicas(.crash) { input, _, context in
+      guard case .start = input else { return context.observe(.good) }
+      context.observe(.chose(value: 1))
+      context.setTimer(.alarm(0), after: .seconds(2))
+    }
+    let fields = "n: 1\nformulas: {Early: F chose, Late: F good}\n" + pause
+    #expect(
+      try gaps(Workbench(system, fields + "duration: 1 s"), "hunt", "--runs=1") == ["duration"])
+  }
+
+  @Test("A system that is only safe beside dead nodes keeps the safety in its formulas")
+  func mixedFormula() throws {
+    for fact in [ToyService.Fact.bad, .blink] {
+      // Replica 1 asks replica 0 until that answers, and gives up in the end.
+      let system = ToyService.replicas(.crash) { input, memory, context in
+        if case .received(.ask, let sender) = input { return context.send(.state, to: sender) }
+        if case .received = input { return context.observe(.good) }
+        guard context.me == NodeID(1) else { return }
+        if memory.count == 1 { context.observe(fact, fact == .bad ? .latch : .pulse) }
+        if memory.count == 2 { return }
+        memory.append(0)
+        context.send(.ask, to: NodeID(0))
+        context.setTimer(.alarm(0), after: .milliseconds(900))
+      }
+      let fields = """
+        n: 3
+        duration: 1 s
+        links: {default: {delay: 5 ms}}
+        assumes: {links: reliable, timing: synchronous, replicas: {recovers: false, progress: {dead: 0}}}
+        formulas: {P: "!bad U good"}
+        """
+      try Workbench(system, fields).expect(
+        fact == .bad ? .unmet : .met, "hunt", "--runs=40", "--strategy=deaths", "--budget=1")
+    }
+  }
+
   @Test("A payment that comes twice leaves its sum undecided in every command")
   func repeatedPayment() throws {
     for second: UInt64 in [7, 8] {
@@ -100,12 +138,10 @@ struct WorkingServiceTests {
         guard case .start = input else { return }
         for value in [7, second] { context.observe(.chose(value: value)) }
       }
-      let restart = "crashes: [{node: replica 0, at: 5 ms, restart: 6 ms}]"
-      let bench = try Workbench(payer, "n: 1\nduration: 1 s\n" + restart)
+      let bench = try Workbench(payer, "n: 1\nduration: 1 s\n" + pause)
       #expect(try gaps(bench, "run") == (second == 7 ? ["P"] : []))
-      #expect(try gaps(bench, "hunt", "--runs=3") == (second == 7 ? ["P"] : []))
-      try Workbench(payer, "n: 1\ncheck: {budgets: {crash: 1, restart: 1}}")
-        .expect(second == 7 ? .inconclusive : .met, "check")
+      #expect(try gaps(bench, "hunt", "--runs=1") == (second == 7 ? ["P"] : []))
+      try Workbench(payer, "n: 1").expect(second == 7 ? .inconclusive : .met, "check")
     }
   }
 
