@@ -1,7 +1,7 @@
 // The server of server.py, in async Swift, with more ways to be broken.
 import NocturneAsync
 
-enum Message: Codable { case NOTE(request: Int), ACK }
+enum Message: Codable { case note(request: Int), ack }
 enum Fact: Codable { case noted }
 
 struct Register {
@@ -12,7 +12,7 @@ struct Register {
   mutating func apply(_ request: Request) -> Bool {
     guard results[request.number] == nil else { return false }
     let operation = request.operation
-    let isSwap = operation.kind == .cas
+    let isSwap = operation.kind == .compareAndSet
     let writes = isSwap ? value == operation.expected : operation.kind == .write
     results[request.number] = (operation.kind == .read ? value : nil, isSwap ? writes : nil)
     if writes { value = operation.value }
@@ -37,9 +37,9 @@ struct Register {
     if node.flag("startsLate") { try await Task.sleep(for: .seconds(3)) }
     var register = Register()
     for await input in node.inputs {
-      if case .message(.NOTE, _) = input {
+      if case .message(.note, _) = input {
         node.emit(.noted)
-        node.send(.ACK, to: 0)
+        node.send(.ack, to: 0)
       }
       guard case .request(let request) = input, node.me == 0 || node.flag("failover"),
         !node.flag("mute")
@@ -49,7 +49,7 @@ struct Register {
         continue
       }
       if register.apply(request) {
-        for other in node.others { node.send(.NOTE(request: request.number), to: other) }
+        for other in node.others { node.send(.note(request: request.number), to: other) }
       }
       if let swapped = register.results[request.number]?.swapped {
         node.reply(to: request, with: swapped)

@@ -10,6 +10,7 @@ import sys
 import tempfile
 from pathlib import Path
 
+from c_server import SOURCE
 from support import build_async, run
 from test_end_to_end import PROGRAM, ProgramTest
 
@@ -29,7 +30,7 @@ def new_folder():
 @functools.cache
 def binary():
     program = new_folder() / "server"
-    subprocess.run(["cc", HERE / "server.c", "-o", program], check=True)
+    subprocess.run(["cc", "-x", "c", "-", "-o", program], input=SOURCE, text=True, check=True)
     return f"--binary=server={program}", f"--binary=app={program}"
 
 

@@ -113,7 +113,7 @@ def dead_attacker(language, draw):
 @among("python", "go", "swift", "async")
 def idle_trigger(language, draw):
     good = base(language, draw)
-    message = "COMMIT" if language == "swift" else "ACK"
+    message = {"swift": "COMMIT", "async": "ack"}.get(language, "ACK")
     trigger = {"message": message, "fault": "pause", "for": "20 ms", "nth": 1}
     good["triggers"] = [trigger]
     # Another fault of the same kind must not stand in for it.

@@ -1,4 +1,6 @@
-// A server and its client, which do what roles.py does. The role's variable MODE says how.
+"""A server and its client in C, which do what roles.py does. The variable MODE says how."""
+
+SOURCE = r"""
 #include <arpa/inet.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -31,3 +33,4 @@ int main(int count, char **words) {
   while (connect(socket(AF_INET, SOCK_STREAM, 0), (void *)&address, sizeof address)) usleep(300000);
   pause();
 }
+"""
