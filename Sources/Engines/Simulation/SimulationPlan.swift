@@ -71,6 +71,8 @@ public struct SimulationPlan: Sendable {
   package var owesProgress: @Sendable (_ dead: NodeSet, _ byzantine: NodeSet) -> Bool = {
     $0.isEmpty && $1.isEmpty
   }
+  /// Whether the fault model lets all these nodes be dead.
+  package var admitsDead: @Sendable (NodeSet) -> Bool = \.isEmpty
   package var signOfService = SignOfService.success
   /// The stages of the loads in which requests should be due.
   package var stages: [StagePlan] = []

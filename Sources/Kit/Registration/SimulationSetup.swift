@@ -121,6 +121,9 @@ struct SimulationSetup<N: Node> {
       plan.owesProgress = { dead, byzantine in
         allowances.allSatisfy { $0.owesProgress(dead: dead, byzantine: byzantine) }
       }
+      plan.admitsDead = { dead in
+        allowances.allSatisfy { $0.admits(dead: dead.intersection($0.nodes), beside: []) }
+      }
     }
     return plan
   }

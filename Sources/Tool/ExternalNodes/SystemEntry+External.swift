@@ -80,7 +80,7 @@ struct ExternalSystem: Sendable {
     return outcome
   }
 
-  /// Takes the pass from each property that names a fact on a line without an end.
+  /// Takes the pass from each property that names a fact whose value has no end.
   private func doubt(
     _ fact: String, of node: String, in record: inout RunRecord, _ scenario: Scenario
   ) {
@@ -89,7 +89,8 @@ struct ExternalSystem: Sendable {
     for (index, property) in record.properties.enumerated()
     where names.contains(property.name) && VerdictExpectation.implicit.isMet(by: property.result) {
       record.properties[index].result = MonitorResult(
-        doubt: "the log of \(node) ends inside a value of '\(fact)'; let it write whole lines")
+        doubt: "a line of \(node) ends inside a value of '\(fact)'; let it log the whole value on "
+          + "one line")
     }
   }
 }

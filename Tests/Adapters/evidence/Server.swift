@@ -1,4 +1,5 @@
 // The server of server.py, in async Swift, with more ways to be broken.
+import Glibc
 import NocturneAsync
 
 enum Message: Codable { case note(request: Int), ack }
@@ -26,7 +27,7 @@ struct Register {
       "server", faultModel: .crash, stores: ["disk"],
       parameters: [
         "mute": false, "failover": false, "refusesWrites": false, "startsLate": false,
-        "breaksAtRestart": false,
+        "breaksAtRestart": false, "quits": false,
       ], clients: Clients(.register)
     ).serve(run)
   }
@@ -48,6 +49,7 @@ struct Register {
         node.fail(request)
         continue
       }
+      if node.flag("quits"), register.results.count == 2 { exit(0) }
       if register.apply(request) {
         for other in node.others { node.send(.note(request: request.number), to: other) }
       }

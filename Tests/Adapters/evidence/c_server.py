@@ -2,6 +2,7 @@
 
 SOURCE = r"""
 #include <arpa/inet.h>
+#include <netdb.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -29,6 +30,7 @@ int main(int count, char **words) {
   struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons(7000)};
   if (count < 2 || strcmp(words[1], "client")) serve(address);
   if (is("wrong port")) address.sin_port = htons(7001);
+  while (is("wrong host") && !gethostbyname("nobody")) sleep(1);
   inet_pton(AF_INET, "10.0.0.1", &address.sin_addr);
   while (connect(socket(AF_INET, SOCK_STREAM, 0), (void *)&address, sizeof address)) usleep(300000);
   pause();

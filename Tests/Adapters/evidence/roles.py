@@ -26,7 +26,8 @@ async def main(node):
     await asyncio.sleep(0.01)
     try:
         port = 7001 if mode == "wrong port" else 7000
-        _, writer = await asyncio.open_connection(*address((node.me + 1) % 3, port))
+        peer = ("nobody", port) if mode == "wrong host" else address((node.me + 1) % 3, port)
+        _, writer = await asyncio.open_connection(*peer)
         writer.write(b"2\n" if mode == "attack" else b"1\n")
     except OSError:
         pass

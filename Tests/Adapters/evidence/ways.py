@@ -3,6 +3,8 @@
 import copy
 from dataclasses import dataclass, field
 
+from support import count
+
 CLIENTS = {"count": 2, "load": {"model": "closed", "commands": 3}}
 ALL = ["run", "seed", "replay", "hunt", "saved", "saved in hunt", "capacity", "check"]
 SIMULATIONS = ALL[:-1]
@@ -41,7 +43,8 @@ def base(language, draw):
         return {**scenario, "system": "replicated-counter", "properties": ["Linearizable"]}
     scenario |= {"system": "server", "assumes": ONE_SERVER}
     if language == "async":
-        scenario["n"] = 2
+        # A stall lasts until the bound, and each of its seconds is dear in a debug build.
+        scenario |= {"n": 2, "settle": count(32, quick=5)}
     # A formula that holds in any case must not stand in for the evidence.
     if draw.random() < 0.5:
         scenario["formulas"] = {"Idle": "G !crashed(node: 9)"}
@@ -151,6 +154,18 @@ def wrong_port(language, _):
     return Damage(good, in_mode(good, "app", "wrong port"), [*WHOLE, "seed"])
 
 
+@among("binary", "python")
+def wrong_host(language, _):
+    good = with_logs(language)
+    return Damage(good, in_mode(good, "app", "wrong host"), [*WHOLE, "seed"])
+
+
+@among("async")
+def servers_that_quit(language, draw):
+    good = with_failover(language, draw) | {"n": 1, "roles": {"db": {"exitCodes": [0]}}}
+    return Damage(good, {**good, "parameters": {"quits": True}}, ["hunt"])
+
+
 @among("go", "async")
 def refused_writes(language, draw):
     good = base(language, draw)
@@ -221,6 +236,8 @@ WAYS = [
     unused_program,
     links_lose_everything,
     wrong_port,
+    wrong_host,
+    servers_that_quit,
     refused_writes,
     log_in_a_file,
     flood_of_lines,

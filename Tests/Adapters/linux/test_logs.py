@@ -54,6 +54,14 @@ class LogTests(BinaryTest):
             }
             self.result(code, script, facts, "G (asked -> F served)")
 
+    def test_one_line_does_not_recur_for_ever(self):
+        for script, code in (("echo answer", 2), ("while sleep 0.3; do echo answer; done", 0)):
+            self.result(code, script, {"served": "answer"}, "G F served", settle=4)
+
+    def test_a_value_of_several_lines_leaves_a_doubt(self):
+        script = "printf 'block Block {\\n  id: 1\\n}\\n'"
+        self.result(2, script, {"has": "block {id}"}, "G (count b: has(id: b) <= 1)")
+
     def test_a_request_in_flight_at_the_end_gets_its_time(self):
         script = "while :; do echo asks; sleep 0.7; echo answer; done"
         self.result(0, script, {"asked": "asks", "served": "answer"}, "G (asked -> F served)")

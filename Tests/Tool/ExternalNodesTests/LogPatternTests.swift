@@ -47,6 +47,16 @@ struct LogPatternTests {
       ("votes {a}, {b}", "votes [1, 2]", ["#1", "#2"]),
       ("at {h}:{p} now", "at 10.0.0.1:80 now", ["10.0.0.1", "#80"]),
       ("call {f}({x})", "call add(3)", ["add", "#3"]),
+      ("block {b}", "block 1,000, so far", ["1,000"]),
+      ("block {b}", "block 7;aa", ["7;aa"]),
+      ("block={b}", "block=7,term=2", ["#7"]),
+      ("commit,{h}", "commit,7,aa", ["#7"]),
+      ("commit {h},{b}", "commit 7,aa,ok", ["#7", "aa"]),
+      ("block {b}", "block Block [id=a0, n=1] ends", ["Block [id=a0, n=1]"]),
+      ("leader {l}", "leader Ada [term 3]", ["Ada"]),
+      ("block {b}", #"block tx:"pay a0""#, [#"tx:"pay a0""#]),
+      ("block {b}", "block B(tx='ok :)', id='a0') ends", ["B(tx='ok :)', id='a0')"]),
+      ("leader={l}", "leader= term=3", [""]),
       ("peer {p} left", "peer two words left", nil),
     ]
     for row in rows { #expect(values(row.pattern, row.line) == row.values, "\(row)") }
@@ -58,6 +68,8 @@ struct LogPatternTests {
     #expect(match("page {p}", "page 7 is")?.isFinal == true)
     #expect(match("page {p}", "page 7")?.isFinal == false)
     #expect(match("page {p}", "page Id(7 ")?.isFinal == false)
+    #expect(match("page {p}", "page Page {")?.isCut == true)
+    #expect(match("page {p}", #"page "{""#)?.isCut == false)
   }
 
   @Test("A random nested value comes back whole, wherever it stands")

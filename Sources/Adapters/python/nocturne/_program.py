@@ -87,13 +87,6 @@ class Program(Context):
         self._store(store)
         return self._records(store)
 
-    def fail(self, client: int, request: int, outcome: str = "unknown") -> None:
-        """Answers with an error: "failed" if the request will never take effect. See `once`."""
-        if outcome not in ("failed", "unknown"):
-            raise ValueError(f"the outcome is failed or unknown, not {outcome!r}")
-        client, request = _natural(client, "a client"), _natural(request, "a request")
-        self._add(to_json(["fail", client, request, outcome]))
-
     def _take(self, given: dict[str, Any]) -> None:
         kind, put = given["in"], self._inputs.put_nowait
         if kind == "request":

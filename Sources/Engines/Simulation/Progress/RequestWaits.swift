@@ -60,19 +60,31 @@ package struct RequestWaits {
 
   /// The start of the oldest open wait, in microseconds; nil if none is open or none must end.
   func oldestStart(in simulator: Simulator) -> UInt64? {
-    isDue(in: simulator) ? queue.first?.since : nil
+    isDue(in: simulator) || hasQuit(in: simulator) ? queue.first?.since : nil
   }
 
   func result(in simulator: Simulator) -> MonitorResult {
-    guard hasRequest, isDue(in: simulator) else { return MonitorResult(.vacuous) }
+    let hasQuit = hasQuit(in: simulator)
+    guard hasRequest, hasQuit || isDue(in: simulator) else { return MonitorResult(.vacuous) }
     guard let wait = queue.first else { return MonitorResult(.presumablyHolds) }
     let client = simulator.name(ofHost: wait.host)
     let state = errors[wait.request] == 0 ? "waits for an answer" : "gets only errors for a request"
-    var result = MonitorResult(
-      .presumablyViolated,
-      obligation: "\(client) \(state) since step \(wait.step) at \(Ticks(wait.since))")
+    let text = "\(client) \(state) since step \(wait.step) at \(Ticks(wait.since))"
+    var result =
+      hasQuit
+      ? MonitorResult(
+        doubt: text + ", and more servers have exited than may be dead; give their role a "
+          + "'restart' if they would be started again")
+      : MonitorResult(.presumablyViolated, obligation: text)
     result.pendingSince = wait.since
     return result
+  }
+
+  /// Whether the exits of servers alone exceed the fault model. No fault then explains a stall.
+  private func hasQuit(in simulator: Simulator) -> Bool {
+    let plan = simulator.plan
+    let exited = endedPrograms.subtracting(plan.measurement.clients.union(plan.faults.byzantine))
+    return !exited.isEmpty && !plan.admitsDead(exited)
   }
 
   /// A server that has exited counts as dead. So does one that a liveness phase leaves as it is.

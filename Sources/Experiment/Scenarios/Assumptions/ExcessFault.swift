@@ -170,6 +170,21 @@ extension Scenario {
 }
 
 extension ScenarioValidator {
+  /// Reports settings under `assumes.replicas` that concern no node.
+  private func checkBoundsOfReplicas() {
+    let allowances = scenario.replicaAllowances
+    var declared = context.system.faultModel.replicas
+    // It also decides the size of the cluster.
+    declared.byzantine = scenario.faultModel.replicas.byzantine
+    guard let role = allowances.first, allowances.allSatisfy({ $0.roleName != nil }),
+      scenario.faultModel.replicas != declared
+    else { return }
+    context.report(
+      .conflictingFields, section.location(of: \.faultModel),
+      "'assumes.replicas' concerns no node, because each role of servers has its own bounds",
+      hint: "write those settings for each role, as in '\(role.field(with: "…"))'")
+  }
+
   /// Reports the faults that contradict an assumption about links, timing or clocks.
   func checkAssumptions() {
     guard !context.hasErrors else { return }
@@ -180,6 +195,7 @@ extension ScenarioValidator {
       context.reportUnknownName(
         name, section.location(of: \.faultModel), noun: "fact", known: facts, code: .unknownWord)
     }
+    checkBoundsOfReplicas()
     guard !scenario.cluster.isUnsafe else { return }
     let all =
       scenario.excessOfRun(scenario.schedule?.steps ?? [])

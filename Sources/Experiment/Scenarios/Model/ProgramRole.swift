@@ -12,11 +12,12 @@ package struct LinePattern: Hashable, Sendable {
     Field("pattern", \.text, ProgramRole.text, .required).about("The text to look for in a line.")
     Field("lifetime", \.lifetime, lifetime, ifNil: "that of the fact")
       .about(
-        "`pulsed` lasts for its line, `revocable` until its node crashes, and `latched` for good.")
+        "`pulsed` lasts for its line, `revocable` until its node crashes, and `latched` for good.",
+        "`durable` is as `latched`, but a repeated line means the same fact, also for a `sum`.")
   }.orShort(ProgramRole.text, { Self(text: $0) }) { $0.lifetime == nil ? $0.text : nil }
 
   private static var lifetime: FieldType<Proposition.Lifetime> {
-    let words = [Proposition.Lifetime.latched, .pulsed, .revocable].map(\.rawValue)
+    let words = [Proposition.Lifetime.latched, .pulsed, .revocable, .durable].map(\.rawValue)
     return FieldType(shape: .words(words)) {
       FieldType<String>.readKeyword($0, $1, words: words, noun: "lifetime")
         .flatMap(Proposition.Lifetime.init)

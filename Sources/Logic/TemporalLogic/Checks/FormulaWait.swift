@@ -4,6 +4,8 @@ struct FormulaWait: Sendable {
   private(set) var premises: [Int] = []
   /// The atoms that can end it.
   private(set) var goals: [Int] = []
+  /// Whether it begins anew at each step, as in `G F served`.
+  private(set) var recurs: Bool = false
 
   /// A formula with more conjuncts under a disjunction has the rest of them joined.
   private static let maxClauses: Int = 64
@@ -28,7 +30,9 @@ struct FormulaWait: Sendable {
       clauses(of: $1, isPositive: isPositive != op.negatesOperand($0), in: store)
     }
     guard isPositive ? op == .or || op == .implies : op == .and else {
-      return parts.isEmpty ? [FormulaWait()] : Array(parts.joined())
+      let recurs: Bool = op == (isPositive ? .always : .eventually)
+      return parts.isEmpty
+        ? [FormulaWait()] : parts.joined().map { $0 + FormulaWait(recurs: recurs) }
     }
     return parts.reduce([FormulaWait()]) { earlier, part in
       let isLarge: Bool = earlier.count * part.count > maxClauses
@@ -59,7 +63,9 @@ struct FormulaWait: Sendable {
   }
 
   fileprivate static func + (left: Self, right: Self) -> Self {
-    FormulaWait(premises: left.premises + right.premises, goals: left.goals + right.goals)
+    FormulaWait(
+      premises: left.premises + right.premises, goals: left.goals + right.goals,
+      recurs: left.recurs || right.recurs)
   }
 }
 

@@ -309,10 +309,15 @@ struct ParametricMonitor: Sendable {
       result.pendingSince = since.microseconds
     } else if let open = repeats?.late ?? repeats?.oldest(plan, base) {
       let name = base.schema.propositions[open.premise].name
+      let time = Ticks(open.since.microseconds)
+      let cause =
+        open.isGoal
+        ? "a log has '\(name)' last at \(time), and only that line keeps \(plan.property.name) true"
+        : "a log repeats '\(name)' at \(time), and only an earlier line meets that wait of "
+          + plan.property.name
       result = MonitorResult(
-        doubt: "a log repeats '\(name)' at \(Ticks(open.since.microseconds)), and only an earlier "
-          + "line meets that wait of \(plan.property.name); give the patterns 'lifetime: pulsed' "
-          + "if each line counts, or 'lifetime: latched' if once is enough")
+        doubt: cause + "; give each of its patterns 'lifetime: pulsed' if each line counts, or "
+          + "'lifetime: latched' if once is enough")
       if repeats?.late == nil { result.pendingSince = open.since.microseconds }
     }
     return result

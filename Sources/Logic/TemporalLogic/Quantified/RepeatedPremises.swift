@@ -5,9 +5,10 @@ import NocturneDeterminism
 /// A fact stays true unless its pattern says otherwise, so the formula holds. But its author may
 /// mean that each line needs an answer. If the two readings differ, the run has no verdict.
 struct RepeatedPremises: Sendable {
-  /// A repeated premise that no goal has followed.
+  /// A repeated premise that no goal has followed. In `G F served`, each goal is the next premise.
   struct Repeat: Sendable {
     let premise: Int
+    var isGoal: Bool = false
     let since: RunPosition
     fileprivate let wait: Int
     fileprivate let bindings: VariableBindings
@@ -24,7 +25,7 @@ struct RepeatedPremises: Sendable {
   private(set) var late: Repeat?
 
   init(_ property: ParsedProperty) {
-    waits = FormulaWait.all(in: property).filter { !$0.premises.isEmpty }
+    waits = FormulaWait.all(in: property).filter { !$0.premises.isEmpty || $0.recurs }
   }
 
   /// - Parameter deadline: The formula's time bound in microseconds, if it has one.
@@ -56,6 +57,13 @@ struct RepeatedPremises: Sendable {
         }
         late = late ?? met.first { moment.microseconds - $0.since.microseconds > deadline ?? .max }
         open.removeAll { each in met.contains { $0.key == each.key } }
+        guard wait.premises.isEmpty, deadline == nil, lasts, !fact.isSaidToLast else { continue }
+        let key: UInt64 = FactValues(UInt64(number), monitor.valuesOfForallVariables(bindings).hash)
+          .hash
+        open.append(
+          Repeat(
+            premise: fact.proposition, isGoal: true, since: moment, wait: number,
+            bindings: bindings, key: key))
       }
     }
   }

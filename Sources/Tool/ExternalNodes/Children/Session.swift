@@ -170,7 +170,7 @@ final class Session: @unchecked Sendable {
     withConversation { conversation.debug(binaries.instance(of: node)) }
   }
 
-  /// The facts of correct nodes whose lines in the log have no end yet.
+  /// The facts of correct nodes whose values in the log have no end.
   var pendingFacts: [(name: String, node: NodeID)] {
     withConversation { logWatcher.pendingFacts.filter { !byzantine.contains($0.node) } }
   }

@@ -28,6 +28,8 @@ struct ExternalFiles {
   private let isWriting: Bool?
   /// See ``OperatingSystem/hasHadIOError``.
   private(set) var hasHadIOError: Bool
+  /// Whether the program has looked for the address of a host.
+  private(set) var hasReadHosts: Bool = false
 
   /// - Parameter system: Nil unless the node is a program.
   init(_ volume: consuming Volume?, system: OperatingSystem? = nil, isBinary: Bool = false) {
@@ -50,6 +52,7 @@ struct ExternalFiles {
         "the system has no files",
         hint: "declare them in the program of '--node': \"files\":true in its hello")
     }
+    if case .open("/etc/hosts", _) = call { hasReadHosts = true }
     var line: [UInt8] = []
     let isStore: Bool = if case .writeMapped = call { isBinary } else { false }
     do throws(FileFailure) {

@@ -102,6 +102,10 @@ struct ExternalReplica: Node {
       try next.take(reply, files.changes, surviving: files.mappedChanges, &context)
     }
     if !lacks.isEmpty { session.note(lacks: lacks) }
+    // A client with a wrong host name never gets as far as `connect`.
+    if files.hasReadHosts || lacks.contains(where: { $0.hasPrefix(NodeMachine.unknownHost) }) {
+      next.system?.sockets.noteCall()
+    }
     next.handle = moved
     next.volume = files.volume
     next.system?.hasHadIOError = files.hasHadIOError

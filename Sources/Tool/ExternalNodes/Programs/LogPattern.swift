@@ -10,6 +10,8 @@ struct LogPattern: Sendable {
     let effect: JSON
     /// False if further text on the line could change a value.
     let isFinal: Bool
+    /// Whether a value goes on in the next lines, which no pattern reads.
+    let isCut: Bool
   }
 
   let fact: Proposition
@@ -23,7 +25,7 @@ struct LogPattern: Sendable {
   /// Returns nil if the pattern names a field that the fact lacks, or does not begin with text.
   init?(_ pattern: LinePattern, for fact: Proposition) {
     self.fact = fact
-    isSaidToLast = pattern.lifetime == .latched
+    isSaidToLast = [.latched, .durable].contains(pattern.lifetime)
     let text = String(decoding: Self.withoutPadding(Array(pattern.text.utf8)[...]), as: UTF8.self)
     let matches = text.matches(of: Self.field)
     let ends = matches.map(\.range.lowerBound) + [text.endIndex]
@@ -64,12 +66,15 @@ struct LogPattern: Sendable {
     var position = first
     var values = fact.fields.map { _ in JSON(Int(node.index)) }
     var isFinal = true
+    var isCut = false
     for (field, next) in gaps {
       guard let value = LogValue(in: line, at: position, before: next) else { return nil }
       values[field] = value.json
       isFinal = isFinal && value.isFinal
+      isCut = isCut || value.isCut
       position = value.end + next.count
     }
-    return Match(effect: JSON(list: [JSON("fact"), JSON(fact.name)] + values), isFinal: isFinal)
+    let effect = JSON(list: [JSON("fact"), JSON(fact.name)] + values)
+    return Match(effect: effect, isFinal: isFinal, isCut: isCut)
   }
 }

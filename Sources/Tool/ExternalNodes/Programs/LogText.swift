@@ -14,15 +14,17 @@ enum LogText {
     return kept.map { $0.prefix(maxLineBytes) + ($0.count > maxLineBytes ? Array("…".utf8) : []) }
   }
 
-  /// Removes the sequences that set a colour or a style, such as `ESC [ 3 1 m` (ECMA-48, 8.3.117).
+  /// Removes the control sequences of a terminal, such as `ESC [ 3 1 m` (ECMA-48, 5.4) and the
+  /// `ESC ( B` of `tput sgr0`.
   static func withoutColours(_ log: [UInt8]) -> [UInt8] {
     guard log.contains(0x1B) else { return log }
     let pieces: [ArraySlice<UInt8>] = log.split(separator: 0x1B, omittingEmptySubsequences: false)
     return pieces[0]
       + pieces.dropFirst().flatMap { piece in
-        let rest: ArraySlice<UInt8> = piece.dropFirst().drop { (0x30...0x3B).contains($0) }
-        let isColour: Bool = piece.first == UInt8(ascii: "[") && rest.first == UInt8(ascii: "m")
-        return isColour ? rest.dropFirst() : [0x1B] + piece
+        let rest: ArraySlice<UInt8> = piece.dropFirst().drop { (0x20...0x3F).contains($0) }
+        let isSequence: Bool =
+          "[(".utf8.contains(piece.first ?? 0) && (0x40...0x7E).contains(rest.first ?? 0)
+        return isSequence ? rest.dropFirst() : [0x1B] + piece
       }
   }
 }

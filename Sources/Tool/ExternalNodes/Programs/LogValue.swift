@@ -14,6 +14,9 @@ struct LogValue {
   private static let backslash: UInt8 = UInt8(ascii: "\\")
   private static let space: UInt8 = UInt8(ascii: " ")
 
+  /// Whether it ends at a bracket that only a later line closes, as in a pretty-printed structure.
+  var isCut: Bool { !isFinal && "([{".utf8.contains(text.last { $0 > Self.space } ?? 0) }
+
   /// A number, or else a string.
   var json: JSON {
     let string: String = String(decoding: text, as: UTF8.self)
@@ -34,6 +37,13 @@ struct LogValue {
     let opened: Self? =
       next.isEmpty ? Self.rest(in: line, at: position, Self.closer(of: line[position - 1])) : nil
     let start: Int = line[position...].firstIndex { $0 != Self.space } ?? line.count
+    // In `leader= term=3`, the first value is empty.
+    if start > position, line[position - 1] == UInt8(ascii: "="), next.isEmpty,
+      Self.beginsField(line[start...])
+    {
+      self.init([], end: position, isFinal: true)
+      return
+    }
     let inner: Int = line[start...].firstIndex { !" \"'([".utf8.contains($0) } ?? line.count
     let closer: UInt8? = next.first.flatMap { "\"')]}".utf8.contains($0) ? $0 : nil }
     guard
@@ -57,9 +67,11 @@ struct LogValue {
   private static func word(in line: [UInt8], at start: Int, before next: [UInt8]) -> Self? {
     var ends: [Int] = []
     var position: Int = start
-    while let end = endOfPart(in: line[start...], at: position) {
+    // A pattern that has a comma or a semicolon beside the field separates its values by that.
+    let joiners: [UInt8] = ",;".utf8.filter { $0 != line[start - 1] && $0 != next.first }
+    while let end = endOfPart(in: line[start...], at: position, joiners: joiners) {
       // The punctuation of a sentence is no part of its last word.
-      if end > position + 1 || !".:!".utf8.contains(line[position]) { ends.append(end) }
+      if end > position + 1 || !".:!,;".utf8.contains(line[position]) { ends.append(end) }
       position = end
     }
     for end in ends.reversed() {
@@ -74,25 +86,49 @@ struct LogValue {
   /// The end of the character or the enclosure at a position; nil if the word ends there.
   ///
   /// - Parameter text: It begins with the word.
-  private static func endOfPart(in text: ArraySlice<UInt8>, at position: Int) -> Int? {
+  /// - Parameter joiners: They belong to the word if it goes on at once, as in `1,000`.
+  private static func endOfPart(in text: ArraySlice<UInt8>, at position: Int, joiners: [UInt8])
+    -> Int?
+  {
     guard position < text.endIndex else { return nil }
     let word: ArraySlice<UInt8> = text[..<position]
     let rest: ArraySlice<UInt8> = text[position...]
     // A structure follows the name of its type, as in `Block { height: 1 }`. JSON does not.
-    if rest.starts(with: " {".utf8), !rest.starts(with: " {\"".utf8), isNameOfType(word) {
+    let opensStructure: Bool =
+      rest.starts(with: " {".utf8) && !rest.starts(with: " {\"".utf8)
+      || rest.starts(with: " [".utf8) && beginsField(rest.dropFirst(2))
+    if opensStructure, isNameOfType(word) {
       return enclosure(rest.dropFirst())?.end ?? text.endIndex
     }
     let byte: UInt8 = text[position]
+    if joiners.contains(byte), !word.isEmpty, isInName(rest.dropFirst().first ?? space),
+      !beginsField(rest.dropFirst(), before: "=:")
+    {
+      return position + 1
+    }
     if "<`".utf8.contains(byte), let end = enclosure(rest)?.end { return end }
     if "([{".utf8.contains(byte) { return enclosure(rest)?.end ?? text.endIndex }
     if "\"'".utf8.contains(byte) || rest.starts(with: "\\\"".utf8) {
       // Elsewhere a quote ends a string around the word, as in JSON, or is an apostrophe.
       let isPrefixed: Bool =
-        (word == [UInt8(ascii: "b")] || word.last == UInt8(ascii: "="))
+        (word == [UInt8(ascii: "b")] || "=:".utf8.contains(word.last ?? space))
         && !" ,)]}".utf8.contains(rest.dropFirst().first ?? space)
       return word.isEmpty || isPrefixed ? enclosure(rest)?.end ?? text.endIndex : nil
     }
     return byte > space && !",;)]}".utf8.contains(byte) ? position + 1 : nil
+  }
+
+  private static func isInName(_ byte: UInt8) -> Bool {
+    (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte | 0x20) || byte == 0x5F
+  }
+
+  /// Whether a text begins as `term=3` does.
+  private static func beginsField(_ text: ArraySlice<UInt8>, before signs: String = "=") -> Bool {
+    let name: ArraySlice<UInt8> = text.prefix(while: isInName)
+    let rest: ArraySlice<UInt8> = text.dropFirst(name.count)
+    // A word in Base64 can end in these signs too.
+    return name.first ?? 0 > 0x39 && signs.utf8.contains(rest.first ?? space)
+      && !" =".utf8.contains(rest.dropFirst().first ?? space)
   }
 
   private static func isNameOfType(_ word: ArraySlice<UInt8>) -> Bool {
@@ -124,7 +160,10 @@ struct LogValue {
       let byte: UInt8 = text[position]
       if byte == closer, depth == 0 { return position }
       if !isQuote { depth += byte == closer ? -1 : Self.closer(of: byte) == closer ? 1 : 0 }
-      let isString: Bool = !isQuote && byte == UInt8(ascii: "\"")
+      // Inside a word, a single quote is an apostrophe.
+      let beginsWord: Bool = position == text.startIndex || !isInName(text[position - 1])
+      let isString: Bool =
+        !isQuote && (byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") && beginsWord)
       let last: Int? = isString ? index(of: byte, in: text[(position + 1)...]) : nil
       position = (last ?? position) + (byte == backslash ? 2 : 1)
     }

@@ -28,6 +28,8 @@ struct LogWatcher {
   private(set) var awaited: [String]
   /// By the instance of the process.
   private var openLines: OrderedMap<Int, OpenLine> = OrderedMap()
+  /// The facts of which a value has gone on beyond its line.
+  private var cutFacts: [(name: String, node: NodeID)] = []
   /// The nodes that have logged a line of their own.
   private var loggers: NodeSet = NodeSet()
   /// For each node, whether each of its patterns has matched.
@@ -73,6 +75,9 @@ struct LogWatcher {
         line.pending.append(pattern.fact.name)
         continue
       }
+      if match.isCut, !cutFacts.contains(where: { $0 == (pattern.fact.name, line.node) }) {
+        cutFacts.append((pattern.fact.name, line.node))
+      }
       findings.append(
         Finding(
           effect: match.effect, beginsLine: findings.isEmpty, isSaidToLast: pattern.isSaidToLast))
@@ -91,9 +96,10 @@ struct LogWatcher {
     }
   }
 
-  /// The facts that a process has begun to log on a line that has no end yet.
+  /// The facts whose value was not read whole, because it had no end on its line.
   var pendingFacts: [(name: String, node: NodeID)] {
-    openLines.elements.flatMap { line in line.value.pending.map { ($0, line.value.node) } }
+    cutFacts
+      + openLines.elements.flatMap { line in line.value.pending.map { ($0, line.value.node) } }
   }
 
   /// For each role with patterns, whether it has logged, and whether each pattern has matched.

@@ -3,6 +3,8 @@ import NocturneKit
 /// The machine of one node. Every adapter answers from it, so that none asks the real one.
 struct NodeMachine {
   static let zone = "UTC"
+  /// The start of the lack that an adapter reports for a name that no node has.
+  static let unknownHost = "the host "
   private static let user = "node"
   private static let home = "/node"
 

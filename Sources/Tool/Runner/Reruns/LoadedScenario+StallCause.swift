@@ -75,7 +75,7 @@ extension Scenario {
     }
     let names = dead.prefix(4).map(name).joined(separator: " and ")
     let isClient = role.group.role == .clients
-    let excuse = isClient ? "abandoned(request: r)" : "crashed(node: r)"
+    let excuse = isClient ? "abandoned" : "crashed"
     let hasExcuse = isClient ? demand.namesAbandoned : demand.namesCrashed
     let cause =
       stopped.isEmpty
@@ -84,8 +84,8 @@ extension Scenario {
     let safe =
       "If the system is only meant to be safe beside dead \(role.plural), write "
       + "'assumes: {\(role.field(with: "progress: {dead: 0}"))}'. "
-    let hint = "If the stall is no bug, a formula can excuse it by '\(excuse)'. "
-    return cause + (property == RequestWaits.property ? safe : hasExcuse ? "" : hint)
+    let hint = "If the stall is no bug, a formula can excuse it by the fact '\(excuse)'. "
+    return cause + (property == RequestWaits.property ? safe : hasExcuse ? "" : safe + hint)
       + "If no \(role.group.singular) may die, write 'assumes: {\(role.field(with: "dead: 0"))}'."
   }
 }
