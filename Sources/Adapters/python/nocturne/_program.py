@@ -7,7 +7,7 @@ import os
 from collections.abc import Callable, Coroutine, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from ._context import Context, _natural, to_json
+from ._context import Context
 from ._system import Fact, Node, System, _check_name
 
 if TYPE_CHECKING:

@@ -10,12 +10,11 @@ struct LogValue {
   let end: Int
   /// False if it reaches the end of the line, so that further text could change it.
   let isFinal: Bool
+  /// Whether it ends at a bracket that only a later line closes, as in a pretty-printed structure.
+  private(set) var isCut: Bool = false
 
   private static let backslash: UInt8 = UInt8(ascii: "\\")
   private static let space: UInt8 = UInt8(ascii: " ")
-
-  /// Whether it ends at a bracket that only a later line closes, as in a pretty-printed structure.
-  var isCut: Bool { !isFinal && "([{".utf8.contains(text.last { $0 > Self.space } ?? 0) }
 
   /// A number, or else a string.
   var json: JSON {
@@ -78,7 +77,10 @@ struct LogValue {
       let afterClosers: Int = line[end...].firstIndex { !"\"')]".utf8.contains($0) } ?? line.count
       guard let resume = [end, afterClosers].first(where: { line[$0...].starts(with: next) })
       else { continue }
-      return Self(content(of: line[start..<end]), end: resume, isFinal: position < line.count)
+      let word: ArraySlice<UInt8> = line[start..<end]
+      var value: Self = Self(content(of: word), end: resume, isFinal: position < line.count)
+      value.isCut = !value.isFinal && "([{".utf8.contains(word.last { $0 > space } ?? 0)
+      return value
     }
     return nil
   }
