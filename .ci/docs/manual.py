@@ -11,12 +11,9 @@ ROOT = Path(__file__).resolve().parents[2]
 PLACES = {
     "Sources/Guides": "guides",
     "Sources/Adapters/python/examples": "examples",
-    # The examples need the Go adapter and the scripts beside them.
-    **{
-        f"Sources/Adapters/{name}": f"examples/{name}"
-        for name in ["etcd-raft", "etcd", "nats", "bft", "hashicorp-raft", "go", "debian-go.sh"]
-        + ["dqlite", "garage", "valkey", "zookeeper", "launcher.sh"]
-    },
+    "Sources/Servers": "examples",
+    # The servers in Go need this adapter beside them.
+    "Sources/Adapters/go": "examples/go",
     ".github": "project",
     ".ci": "project/ci",
 }

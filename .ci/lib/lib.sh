@@ -118,7 +118,7 @@ own_system() (
 )
 
 # with_etcd ARGUMENTS…: Nocturne with etcd's Raft as its nodes.
-with_etcd() { (cd Sources/Adapters/etcd-raft && ./nocturne "$@"); }
+with_etcd() { (cd Sources/Servers/etcd-raft && ./nocturne "$@"); }
 
 # hunt_etcd BUG PROPERTY RUNS: a hunt with this parameter must find a violation of the property, and shrink it.
 hunt_etcd() {

@@ -8,7 +8,7 @@ struct Module {
 
   /// The folders of `Sources`, lowest first.
   static let layers = [
-    "Platform", "Core", "Logic", "Experiment", "Engines", "Kit", "Systems", "Tool",
+    "Platform", "Core", "Logic", "Experiment", "Engines", "Kit", "Systems", "Programs", "Tool",
   ]
 
   static let all = Repository.files.filter { $0.path == "Package.swift" }.flatMap(parse)
@@ -48,7 +48,8 @@ struct Module {
   /// The modules of the toolchain that this module may import.
   var toolchainImports: [String] {
     switch layer {
-    case "Platform", "Tool": ["FoundationEssentials", "Synchronization", "Darwin", "Glibc", "Musl"]
+    case "Platform", "Programs", "Tool":
+      ["FoundationEssentials", "Synchronization", "Darwin", "Glibc", "Musl"]
     case "Engines", "Logic": ["Synchronization"]
     // The threads of a seed sweep share compiled specifications. Traces read the runtime's tables.
     case "Kit" where name == "Registration": ["Synchronization", "SwiftShims"]

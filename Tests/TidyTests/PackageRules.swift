@@ -41,9 +41,10 @@ enum PackageRules {
   }
 
   private static func isSeparated(_ module: Module, from other: Module) -> Bool {
-    module.layer != "Tool" && other.name == "Host"
+    !["Programs", "Tool"].contains(module.layer) && other.name == "Host"
       || module.name == "ModelChecking" && other.name == "Machine"
-      || module.layer == "Tool" && module.name != "Benchmarks" && other.layer == "Systems"
+      || ["Programs", "Tool"].contains(module.layer) && module.name != "Benchmarks"
+        && other.layer == "Systems"
   }
 
   private static func publicTypes(of file: SourceFile) -> [(name: String, line: Int)] {

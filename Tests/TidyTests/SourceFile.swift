@@ -28,7 +28,7 @@ struct SourceFile: Sendable {
   /// Whether the code runs inside a simulation or a search.
   var mustBeDeterministic: Bool {
     guard let module else { return false }
-    return !["Platform", "Tool"].contains(module.layer)
+    return !["Platform", "Programs", "Tool"].contains(module.layer)
       && !["Scenarios", "Registration"].contains(module.name)
   }
 

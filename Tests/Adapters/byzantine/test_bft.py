@@ -26,7 +26,7 @@ class ExampleTests(unittest.TestCase):
     def setUpClass(cls):
         cls.folder = Path(tempfile.mkdtemp())
         cls.addClassCleanup(shutil.rmtree, cls.folder)
-        shutil.copytree(ROOT / "Sources/Adapters/bft", cls.folder, dirs_exist_ok=True)
+        shutil.copytree(ROOT / "Sources/Servers/bft", cls.folder, dirs_exist_ok=True)
         builds = {"server": "node", "client": "app"}
         for name, percent in [("altered", 20), ("idle", 0)]:
             sends = (

@@ -345,7 +345,7 @@ class MachineTests(BinaryTest):
         self.assertIn("'other' has no program", self.answer(65, "run", "--set=roles.other.count=1"))
 
     def test_a_plain_build_of_bft_is_safe_with_one_twin_and_forks_with_two(self):
-        shutil.copytree(ROOT / "Sources/Adapters/bft", self.folder, dirs_exist_ok=True)
+        shutil.copytree(ROOT / "Sources/Servers/bft", self.folder, dirs_exist_ok=True)
         self.printed(0, "go", "build", "-o", "node", "./server")
         self.printed(0, "./node", "init", "-n", "4", "-seed", "1", "keys")
         self.printed(0, PROGRAM, "build", "./client", "--out", "app")

@@ -10,7 +10,7 @@ enum InstalledExamples {
       throw FileError(
         "create", folder,
         reason: "this program was not installed, so it has no examples; "
-          + "use .ci/install, or look in Sources/Adapters")
+          + "use .ci/install, or look in Sources/Adapters and Sources/Servers")
     }
     let contents = try files(in: Path.join(documents, "examples"), prefix: "")
     try AtomicFile.writeFolder(contents, to: folder, existing: .refuse)

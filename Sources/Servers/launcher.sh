@@ -3,7 +3,8 @@
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../../.." && pwd)
-[ "$here/.." -ef "$root/Sources/Adapters" ] || root=$(dirname "$here")
+adapters=$root/Sources/Adapters
+[ "$here/.." -ef "$root/Sources/Servers" ] || root=$(dirname "$here") adapters=$root
 
 fail() {
   echo "error: $*" >&2
@@ -32,7 +33,7 @@ run_with() { launch --node "$(quoted "$1")" "${@:2}"; }
 # run_with_client ARGUMENTS…: the same, with this folder's client in Python.
 run_with_client() {
   # An installed Nocturne brings the adapter itself.
-  [ ! -d "$here/../python" ] || export PYTHONPATH=$here/../python
+  [ ! -d "$adapters/python" ] || export PYTHONPATH=$adapters/python
   launch --node "python3 -B $(quoted "$here/client.py")" "$@"
 }
 

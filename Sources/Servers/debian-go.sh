@@ -39,7 +39,7 @@ use_library() {
     fi
   fi
   # Debian's Go libraries are made for GOPATH, and not for modules.
-  ln -sfn "$here/../go" "$build/gopath/src/nocturne"
+  ln -sfn "$adapters/go" "$build/gopath/src/nocturne"
   export GO111MODULE=off GOFLAGS= CGO_ENABLED=0 GOPATH="$build/gopath:$build/$1/usr/share/gocode"
 }
 
