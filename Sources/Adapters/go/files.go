@@ -36,7 +36,8 @@ var errorNumbers = map[string]syscall.Errno{
 	"ENOTCONN": syscall.ENOTCONN, "ECONNREFUSED": syscall.ECONNREFUSED, "ECONNRESET": syscall.ECONNRESET,
 	"ETIMEDOUT": syscall.ETIMEDOUT, "EPIPE": syscall.EPIPE, "EADDRINUSE": syscall.EADDRINUSE,
 	"EADDRNOTAVAIL": syscall.EADDRNOTAVAIL, "EDESTADDRREQ": syscall.EDESTADDRREQ, "EMSGSIZE": syscall.EMSGSIZE,
-	"EOPNOTSUPP": syscall.EOPNOTSUPP, "ENETUNREACH": syscall.ENETUNREACH,
+	"EOPNOTSUPP": syscall.EOPNOTSUPP, "ENETUNREACH": syscall.ENETUNREACH, "ENOSPC": syscall.ENOSPC,
+	"EXDEV": syscall.EXDEV,
 }
 
 // OpenFile is os.OpenFile on the node's files. The System must set Files.
@@ -116,12 +117,22 @@ func (f File) Write(b []byte) (n int, err error) {
 		if len(part) > maxChunk {
 			part = part[:maxChunk]
 		}
-		if err = f.ctx.fileCall("write", f.Descriptor, hex.EncodeToString(part)); err != nil {
-			break
+		count, err := f.ctx.writeBytes(f.Descriptor, part)
+		if n += count; err != nil {
+			return n, err
 		}
-		n += len(part)
 	}
-	return n, err
+	return n, nil
+}
+
+// writeBytes returns the number of bytes that the disk has taken. It takes an optional offset.
+func (c *Context) writeBytes(descriptor Descriptor, bytes []byte, offset ...any) (int, error) {
+	values := append([]any{descriptor, hex.EncodeToString(bytes)}, offset...)
+	count, err := fileResult[int](c, "write", values...)
+	if err == nil && count == 0 {
+		count = len(bytes)
+	}
+	return count, err
 }
 
 // Seek implements io.Seeker.
@@ -146,16 +157,11 @@ func (c *Context) fileCall(name string, values ...any) error {
 
 func fileResult[T any](c *Context, name string, values ...any) (result T, err error) {
 	s := c.server
-	if p := s.program; p != nil {
-		// No goroutine may see a change before it is written, because a crash could still undo it.
-		p.disk <- struct{}{}
-		defer func() { <-p.disk }()
-	}
 	question := fmt.Appendf(nil, `{"seq":%d,"after":%d,"file":`, s.seq, s.effectCount)
 	answer := parseLine(s.ask(append(appendList(question, name, values...), '}')))
 	c.ticket += answer.Tickets
 	if answer.Waits {
-		s.program.awaitWrite()
+		s.program.awaitWrite(answer.Until)
 	}
 	if answer.Error != "" {
 		failure := &fs.PathError{Op: name, Err: errorNumbers[answer.Error]}

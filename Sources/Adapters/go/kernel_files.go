@@ -210,7 +210,7 @@ func (t *fileTable) truncate(descriptor, length int) (int, syscall.Errno) {
 	return 0, err
 }
 
-// allocate is fallocate(2) on a disk that is never full.
+// allocate is fallocate(2).
 func (t *fileTable) allocate(descriptor, mode, offset, length int) (int, syscall.Errno) {
 	const keepSize = 1
 	file, end := t.open[descriptor], offset+length
@@ -226,8 +226,11 @@ func (t *fileTable) allocate(descriptor, mode, offset, length int) (int, syscall
 	case end < 0:
 		return 0, syscall.EFBIG
 	}
+	if _, err := t.do("fallocate", descriptor, offset, end); err != 0 || mode == keepSize {
+		return 0, err
+	}
 	status, err := fileResult[FileStatus](t.ctx, "fstat", descriptor)
-	if err != nil || mode == keepSize || int64(end) <= status.Size {
+	if err != nil || int64(end) <= status.Size {
 		return 0, errno(err)
 	}
 	return t.truncate(descriptor, end)
@@ -243,10 +246,9 @@ func (t *fileTable) transfer(c call) (int, syscall.Errno) {
 		values = append(values, c.int(3))
 	}
 	if c.Trap == syscall.SYS_WRITE || c.Trap == syscall.SYS_PWRITE64 {
-		values[1] = hex.EncodeToString(buffer)
-		_, err := t.do("write", values...)
-		t.follow(c.int(0), err, func(m *mapping) { m.write(buffer, t.placeOfWrite(c, len(buffer))) })
-		return len(buffer), err
+		count, err := t.ctx.writeBytes(Descriptor(c.int(0)), buffer, values[2:]...)
+		t.follow(c.int(0), errno(err), func(m *mapping) { m.write(buffer[:count], t.placeOfWrite(c, count)) })
+		return count, errno(err)
 	}
 	text, err := fileResult[string](t.ctx, "read", values...)
 	count, _ := hex.Decode(buffer, []byte(text))

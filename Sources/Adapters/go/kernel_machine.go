@@ -19,9 +19,13 @@ func (m *machine) perform(c call) (result int, isDone bool) {
 	switch c.Trap {
 	case syscall.SYS_STATFS, syscall.SYS_FSTATFS:
 		const ext4 = 0xEF53
-		blocks := own.Memory / 4096 // The disk is as large, and never full.
+		all, free := own.Memory/4096, own.Memory/4096
+		if m.ctx.server.system.Files {
+			blocks, _ := fileResult[[]uint64](m.ctx, "statfs")
+			all, free = blocks[0], blocks[1]
+		}
 		*(*syscall.Statfs_t)(c.Pointers[1]) = syscall.Statfs_t{
-			Type: ext4, Bsize: 4096, Frsize: 4096, Blocks: blocks, Bfree: blocks, Bavail: blocks, Namelen: 255,
+			Type: ext4, Bsize: 4096, Frsize: 4096, Blocks: all, Bfree: free, Bavail: free, Namelen: 255,
 		}
 	case syscall.SYS_SYSINFO:
 		*(*syscall.Sysinfo_t)(c.Pointers[0]) = syscall.Sysinfo_t{Totalram: own.Memory, Freeram: own.Memory, Unit: 1}

@@ -112,7 +112,7 @@ func (t *fileTable) unmap(address, length int) {
 // load copies the whole file.
 func (t *fileTable) load(m *mapping) {
 	for at := 0; ; at += maxChunk {
-		text, _ := fileResult[string](t.ctx, "read", m.source, maxChunk, at)
+		text, _ := fileResult[string](t.ctx, "mread", m.source, maxChunk, at)
 		bytes, _ := hex.DecodeString(text)
 		if m.write(bytes, at); len(bytes) < maxChunk {
 			m.truncate(at + len(bytes))

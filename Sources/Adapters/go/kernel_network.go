@@ -44,6 +44,7 @@ var socketOptions = map[[2]int]string{
 	{syscall.IPPROTO_TCP, syscall.TCP_KEEPIDLE}:  "TCP_KEEPIDLE",
 	{syscall.IPPROTO_TCP, syscall.TCP_KEEPINTVL}: "TCP_KEEPINTVL",
 	{syscall.IPPROTO_TCP, syscall.TCP_KEEPCNT}:   "TCP_KEEPCNT",
+	{syscall.IPPROTO_TCP, 18}:                    "TCP_USER_TIMEOUT",
 }
 
 // post makes a call that cannot fail, and does not wait for it.

@@ -9,6 +9,7 @@ import (
 // line has the fields of all inputs and answers. The guide "The wire protocol" defines them.
 type line struct {
 	Seq, ID, Now, Ticket, Key, Of, Request, Number    uint64
+	Until                                             uint64
 	Monotonic, Round, Slot, Size, Seed, Task, Tickets uint64
 	Me, N, F, Quorum, From, Client, Member            int
 	In, Type, Name, Mutant, Error, Lacks              string
@@ -137,6 +138,8 @@ func (in *line) set(name, value []byte) (ok bool) {
 		return setNumber(&in.Key, value)
 	case `"of"`:
 		return setNumber(&in.Of, value)
+	case `"until"`:
+		return setNumber(&in.Until, value)
 	case `"from"`:
 		return setNumber(&in.From, value)
 	case `"tickets"`:

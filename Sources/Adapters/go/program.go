@@ -20,10 +20,10 @@ type Program struct {
 	arrived chan struct{}
 	// writes has a channel for each ticket that Persist waits for.
 	writes map[uint64]chan error
-	// disk is full during a file call, and written ends that call's wait.
-	disk, written chan struct{}
-	kernel        kernel
-	hasBegun      bool
+	// written has a channel for each change of a file that a call waits for.
+	written  map[uint64]chan struct{}
+	kernel   kernel
+	hasBegun bool
 }
 
 // wakeTimer stands for the first of the runtime's timers.
@@ -61,9 +61,11 @@ func (p *Program) Persist(store string, record any) error {
 	return <-done
 }
 
-func (p *Program) awaitWrite() {
-	p.written = make(chan struct{})
-	<-p.written
+func (p *Program) awaitWrite(change uint64) {
+	if p.written[change] == nil {
+		p.written[change] = make(chan struct{})
+	}
+	<-p.written[change]
 }
 
 // stepProgram hands an input to the program, and lets that run until all its goroutines wait.
@@ -72,7 +74,7 @@ func (s *server) stepProgram(ctx *Context, in *line) bool {
 	if in.In == "start" {
 		s.program = &Program{
 			Context: ctx, Durable: in.Durable, arrived: make(chan struct{}),
-			writes: map[uint64]chan error{}, disk: make(chan struct{}, 1),
+			writes: map[uint64]chan error{}, written: map[uint64]chan struct{}{},
 		}
 		s.program.kernel.start(ctx)
 	}
@@ -97,9 +99,9 @@ func (s *server) stepProgram(ctx *Context, in *line) bool {
 	case in.In == "start":
 	case p.kernel.take(in):
 	case in.In == "written":
-		if p.written != nil {
-			close(p.written)
-			p.written = nil
+		if done := p.written[in.Of]; done != nil {
+			close(done)
+			delete(p.written, in.Of)
 		}
 	case (in.In == "stored" || in.In == "storeFailed") && p.writes[in.Of] != nil:
 		if in.In == "storeFailed" {

@@ -26,6 +26,12 @@ extension Context {
     monotonicLead = (Ticks.monotonicOrigin + elapsed).microseconds &- wall.microseconds
   }
 
+  /// Tells the value of `elapsed` at which the node's wall clock will next jump, if it will.
+  @inlinable
+  package mutating func expectClockStep(at elapsed: Ticks?) {
+    nextClockStep = elapsed.map { Ticks.monotonicOrigin + $0 }
+  }
+
   /// Spreads the jobs of the step's parallel groups over `cores` cores, and then forgets them.
   ///
   /// The groups run one after another. Each job goes to the core that is free first.
@@ -69,11 +75,8 @@ extension Context {
   /// The value of ``now``, for code that only passes it on. This does not count as a reading.
   package var unreadClock: Ticks { clock }
 
-  /// The same for ``monotonicNow``; nil if it follows from ``now``, because no clock has jumped.
-  package var unreadMonotonicClock: Ticks? {
-    monotonicLead == Ticks.monotonicOrigin.microseconds
-      ? nil : Ticks(clock.microseconds &+ monotonicLead)
-  }
+  /// The same for ``monotonicNow``, without the node's own offset.
+  package var unreadMonotonicClock: Ticks { Ticks(clock.microseconds &+ monotonicLead) }
 
   /// The number of options in each call of ``choose(_:)`` so far. Empty if choices are random.
   public var alternatives: [Int] {
@@ -122,7 +125,7 @@ extension Context {
 extension Ticks {
   /// The reading of a monotonic clock when a run starts. The wire protocol has the same number.
   @inlinable
-  static var monotonicOrigin: Ticks { Ticks(1_000_000_000_000) }
+  package static var monotonicOrigin: Ticks { Ticks(1_000_000_000_000) }
 }
 
 /// The record of a step under the model checker. It is a class, because reading the clock does not

@@ -41,6 +41,9 @@ public struct Context<S: System>: ~Copyable {
   /// The monotonic clock minus `clock`, modulo 2⁶⁴. Without clock faults no step has to set it.
   @usableFromInline
   var monotonicLead = Ticks.monotonicOrigin.microseconds
+  /// The monotonic time at which `clock` will next jump. A kernel ends some waits then.
+  @usableFromInline
+  package var nextClockStep: Ticks?
   @usableFromInline
   var accumulatedCost = CPUTime.zero
   @usableFromInline
@@ -76,7 +79,9 @@ public struct Context<S: System>: ~Copyable {
   var parallelGroups: [[CPUTime]] = []
   var isInParallelGroup = false
   /// Nil unless the run has store faults.
-  var drawWriteOutcome: ((NodeID, StoreID) -> WriteOutcome)?
+  var drawOutcome: ((NodeID, StoreID, StoreAccess) -> WriteOutcome)?
+  /// Nil outside the simulator.
+  var sizeOfStore: ((NodeID, StoreID) -> Int?)?
   /// The number of effects that the step has produced so far.
   @inlinable
   public var count: Int { effectCount }

@@ -30,6 +30,8 @@ public protocol System: Sendable {
   static func facts(recoveredBy member: NodeID, _ durable: [Record]) -> [Fact]
   /// Whether a record belongs to the node's files. Their calls fail at once, and never later.
   static func isFileChange(_ record: Record) -> Bool
+  /// Whether such a record only changes the page cache, and so does not wait for the disk.
+  static func isCached(_ record: Record) -> Bool
   /// Whether a node's operating system handles a message; see ``Node/kernelAfterCrash(_:)``.
   static func isForKernel(_ message: Message) -> Bool
   /// The bytes that a message takes on a link. With 0, the default, it takes those of its encoding.
@@ -57,6 +59,8 @@ extension System {
   public static func milestone(of fact: Fact) -> RequestMilestone? { nil }
   public static func facts(recoveredBy member: NodeID, _ durable: [Record]) -> [Fact] { [] }
   public static func isFileChange(_ record: Record) -> Bool { false }
+  @inlinable
+  public static func isCached(_ record: Record) -> Bool { false }
   public static func isForKernel(_ message: Message) -> Bool { false }
   @inlinable
   public static func declaredSize(of message: Message) -> UInt32 { 0 }

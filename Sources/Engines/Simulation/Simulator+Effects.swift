@@ -92,20 +92,20 @@ extension Simulator {
 
   /// Starts a write and schedules its completion. `scratch` holds the record's encoding, if any.
   func beginStoreWrite(
-    _ record: any Labelled, _ host: Int, _ store: StoreID, _ ticket: WriteTicket
+    _ record: any Labelled, isCached: Bool, _ host: Int, _ store: StoreID, _ ticket: WriteTicket
   ) {
     precondition(
       Int(store.index) < stores[host].count, "\(name(ofHost: host)) has no store \(store.index)")
     if !triggers.isEmpty { fireTriggers(afterWriteTo: store, at: host) }
     let write = StoreDevice.Write(
       record: record, ticket: ticket, length: UInt32(scratch.count),
-      fingerprint: encodesMessages ? scratch.fingerprint : 0)
+      fingerprint: encodesMessages ? scratch.fingerprint : 0, isCached: isCached)
     let position = Int(store.index)
     let time =
       stores[host][position].faultSources.isEmpty
       ? stores[host][position].beginWrite(write, at: now)
       : stores[host][position].writeWithFaults(write, at: now, &tally)
-    stores[host][position].busyTime.recordWrite(from: now, until: time)
+    if !isCached { stores[host][position].busyTime.recordWrite(from: now, until: time) }
     // The incarnation identifies writes that a crash cancels.
     enqueueEvent(
       .stored, at: time, slot: hosts[host].incarnation, to: UInt16(host),
@@ -113,11 +113,11 @@ extension Simulator {
   }
 
   /// Decides whether a file call fails. Both copies of a Twins node use the first one's faults.
-  func drawWriteOutcome(of store: StoreID, at node: NodeID) -> WriteOutcome {
+  func drawOutcome(of access: StoreAccess, to store: StoreID, at node: NodeID) -> WriteOutcome {
     for host in stores.indices where hosts[host].identity == node {
       stores[host][Int(store.index)].failsAtOnce = true
     }
-    return stores[Int(node.index)][Int(store.index)].drawOutcome(at: now, &tally)
+    return stores[Int(node.index)][Int(store.index)].drawOutcome(of: access, at: now, &tally)
   }
 
   func deleteRecords(_ ticket: WriteTicket, _ host: Int, _ store: StoreID) {

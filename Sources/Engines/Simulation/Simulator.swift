@@ -265,7 +265,7 @@ public final class Simulator {
 
   /// The acknowledged records of a node's stores, store by store and oldest first.
   package func durableRecords(of node: NodeID) -> [any Labelled] {
-    stores[Int(node.index)].flatMap { $0.durable.map(\.record) }
+    stores[Int(node.index)].flatMap { $0.durable.sorted { $0.ticket < $1.ticket }.map(\.record) }
   }
 
   /// The size of the link table in bytes.

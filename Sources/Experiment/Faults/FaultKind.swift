@@ -2,7 +2,7 @@
 package enum FaultKind: UInt8, CaseIterable, Sendable {
   case drop, duplicate, reorder, corrupt, partition, crash, restart, pause, twin
   case storeDelay, storeUnavailable, ackBeforeDurable, torn, truncateTail, rollback, bitRot
-  case clock, falseFailure, hold, lostAck
+  case clock, falseFailure, hold, lostAck, fullDisk, readError
 
   /// The name in reports and scenario files.
   package var name: String { Self.names[Int(rawValue)] }

@@ -31,13 +31,21 @@ public struct StoreFault: Hashable, Sendable {
     case rollback
     /// A bit of a written record flips at rest.
     case bitRot
+    /// The disk of a node's files has no free space. A write can overwrite, but it adds only a part
+    /// of its bytes, or none.
+    case full
+    /// A read of a node's files fails.
+    case unreadable
+
+    /// Whether only a node's files can have it.
+    package var needsFiles: Bool { self == .full || self == .unreadable }
 
     /// Whether the store may lose or alter an acknowledged write.
     ///
     /// Slow, failed and torn writes do not.
     package var losesData: Bool {
       switch self {
-      case .delay, .unavailable, .falseFailure, .lostAck, .torn: false
+      case .delay, .unavailable, .falseFailure, .lostAck, .torn, .full, .unreadable: false
       case .ackBeforeDurable, .truncateTail, .rollback, .bitRot: true
       }
     }
@@ -46,7 +54,8 @@ public struct StoreFault: Hashable, Sendable {
     package var isTriggeredByCrash: Bool {
       switch self {
       case .lostAck, .torn, .truncateTail, .rollback: true
-      case .delay, .unavailable, .falseFailure, .ackBeforeDurable, .bitRot: false
+      case .delay, .unavailable, .falseFailure, .ackBeforeDurable, .bitRot, .full, .unreadable:
+        false
       }
     }
 
@@ -62,6 +71,8 @@ public struct StoreFault: Hashable, Sendable {
       case .truncateTail: .truncateTail
       case .rollback: .rollback
       case .bitRot: .bitRot
+      case .full: .fullDisk
+      case .unreadable: .readError
       }
     }
   }

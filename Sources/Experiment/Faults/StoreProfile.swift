@@ -6,6 +6,10 @@ package struct StoreProfile: Equatable, Sendable {
   ///
   /// Writes are pipelined and acknowledged in order.
   package var delay: Sampler
+  /// The time of a write that only changes the page cache of a node's files.
+  package var writeDelay: Sampler = .instant
+  /// The bytes that those files may take; nil if the scenario gives no size.
+  package var size: Int?
   /// Whether records have checksums.
   ///
   /// With checksums, a restart drops corrupted and torn records. Without them, the node gets every

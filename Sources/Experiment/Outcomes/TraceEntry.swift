@@ -120,6 +120,8 @@ package struct TraceEntry: Canonical {
 
   /// The start of a log line by which Nocturne reports the start or the end of a program.
   package static let processPrefix = "process: "
+  /// The start of a line with a system call.
+  package static let callPrefix = "call: "
 
   /// The start of the log line by which an altered build reports a changed message.
   package static let forgeryPrefix = "forges a message: "

@@ -4,23 +4,59 @@ import NocturneMachine
 // In each choice, the answer 0 keeps the most.
 extension Disk {
   /// Whether a power loss differs from a process crash.
-  var canLoseChanges: Bool { !unsyncedNames.isEmpty || !unsyncedFiles(keepingNames: 0).isEmpty }
+  var canLoseChanges: Bool { !unsyncedNames.isEmpty || !unsyncedFiles.isEmpty || usesMemory }
+
+  private var usesMemory: Bool { !cache.entries(in: .memory).isEmpty }
 
   func choosePowerLoss<S>(_ context: inout Context<S>) -> PowerLoss {
     var picker = OutcomePicker("outcomes of a power loss", limit: 1_024)
     let lostNames = picker.pick(unsyncedNames.count + 1, &context)
     var loss = PowerLoss(keptNames: unsyncedNames.count - lostNames)
-    for file in unsyncedFiles(keepingNames: loss.keptNames) {
-      loss.files[file] = unsynced[file]?.chooseSurvivors(synced[file].length, &picker, &context)
+    if fileSystem == .posix {
+      loss.skippedNames = chooseSkippedNames(among: loss.keptNames, &picker, &context)
+    }
+    var rest = self
+    rest.syncNames(where: loss.keepsName)
+    for file in rest.unsyncedFiles {
+      let length = rest.synced[file].length
+      loss.files[file] = rest.unsynced[file]?.chooseSurvivors(length, &picker, &context)
     }
     return loss
+  }
+
+  /// Chooses changes that are lost although a later one survives.
+  private func chooseSkippedNames<S>(
+    among count: Int, _ picker: inout OutcomePicker, _ context: inout Context<S>
+  ) -> [Int] {
+    var candidates = 0..<max(count - 1, 0)
+    // Among many changes, independent choices would almost never lose a single one.
+    if candidates.count > 3 {
+      picker.recordSampling(context)
+      let only = picker.pick(candidates.count, &context)
+      candidates = only..<only + 1
+    }
+    var skipped: [Int] = []
+    var lost = NameChange.Traces()
+    for position in candidates.lowerBound..<count {
+      let change = unsyncedNames[position].change
+      let isLost =
+        lost.hasPredecessor(of: change)
+        || candidates.contains(position) && picker.pick(2, &context) == 1
+      guard isLost else { continue }
+      skipped.append(position)
+      lost.add(change)
+    }
+    return skipped
   }
 
   /// The lines for a trace that say what a power loss takes.
   func describe(_ loss: PowerLoss) -> [String] {
     var after = self
-    after.apply(.powerLoss(loss))
-    var lines = unsyncedNames.dropFirst(loss.keptNames).map { $0.description(in: cache) }
+    after.apply(FileChange(kind: .powerLoss(loss)))
+    var lines = unsyncedNames.indices.filter { !loss.keepsName(at: $0) }.map {
+      unsyncedNames[$0].change.description(in: cache)
+    }
+    if usesMemory { lines.append("all of '\(Volume.memoryFolder)'") }
     for file in loss.files.keys {
       let old = cache[file]
       let new = after.cache[file]

@@ -9,13 +9,17 @@ public enum FileCall: Equatable, Sendable {
   case duplicate(Int)
   /// Gives the bytes. With an offset, the position stays.
   case read(Int, count: Int, at: Int? = nil)
-  /// Writes all bytes or none. With an offset, the position stays.
+  /// With an offset, the position stays. If the disk takes only some bytes, it gives their number.
   case write(Int, [UInt8], at: Int? = nil)
-  /// A write through `mmap`, which ignores the flags `append` and `sync`.
+  /// A read through `mmap`, which never fails.
+  case readMapped(Int, count: Int, at: Int)
+  /// A write through `mmap`, which ignores the flags `append` and `sync`, and the disk's size.
   case writeMapped(Int, [UInt8], at: Int)
   /// Gives the new position.
   case seek(Int, by: Int, from: Origin)
   case truncate(Int, length: Int)
+  /// `fallocate`, which reserves space for these bytes. The length stays.
+  case allocate(Int, Range<Int>)
   /// `fsync`, of a file or a folder.
   case sync(Int)
   /// `msync`, which makes only these bytes of a file durable.
@@ -35,6 +39,8 @@ public enum FileCall: Equatable, Sendable {
   case changeFolder(String)
   /// `getcwd`. Gives the bytes of the path.
   case currentFolder
+  /// `statfs`.
+  case space
 
   /// A flag of `open`. With `folder`, the path must lead to a folder.
   public enum OpenFlag: UInt8, CaseIterable, Canonical {
@@ -54,6 +60,8 @@ public enum FileResult: Equatable, Sendable {
   case bytes([UInt8])
   case names([String])
   case status(inode: Int, isFolder: Bool, length: Int, links: Int)
+  /// The disk's blocks of 4 KiB.
+  case space(all: Int, free: Int)
 }
 
 /// The error of a ``FileCall``. Its raw value is the name in POSIX.
@@ -71,4 +79,9 @@ public enum FileFailure: String, Error {
   case tooLarge = "EFBIG"
   case locked = "EAGAIN"
   case inputOutput = "EIO"
+  case noSpace = "ENOSPC"
+  case denied = "EACCES"
+  case otherDevice = "EXDEV"
+  case isLink = "ELOOP"
+  case noDevice = "ENXIO"
 }

@@ -12,20 +12,23 @@ public struct FileChange: Canonical {
     case failedSync(Inode)
     case powerLoss(PowerLoss)
     case syncPart(Inode, start: Int, end: Int, hasFailed: Bool)
-    /// Stores to mapped files, which the disk writes together.
-    case stores([Store])
-  }
-
-  @Canonical
-  struct Store: Canonical {
-    let file: Inode
-    let offset: Int
-    let bytes: [UInt8]
-
-    var write: Kind { .write(file, offset: offset, bytes: bytes) }
+    case syncAll
+    case allocate(Inode, start: Int, end: Int)
+    /// A time of nil stays as it is.
+    case times(Inode, accessed: Int?, modified: Int?)
   }
 
   let kind: Kind
+  /// In nanoseconds since 1970; nil if the node's files have no times.
+  var time: Int?
+
+  /// Whether it only reaches the page cache, and so is quick. A sync waits for the disk.
+  package var isCached: Bool {
+    switch kind {
+    case .sync, .failedSync, .syncPart, .syncAll: false
+    case .name, .write, .resize, .allocate, .times, .powerLoss: true
+    }
+  }
 
   /// Whether its numbers are in range. Bit rot can change them.
   var isValid: Bool {
@@ -33,57 +36,91 @@ public struct FileChange: Canonical {
       switch kind {
       case .write(_, let number, _), .resize(_, let number): [number]
       case .name(let change): [change.inode.number]
-      case .sync, .failedSync: [Int]()
-      case .syncPart(_, let start, let end, _): [start, end &- start]
-      case .stores(let stores): stores.map(\.offset)
+      case .sync, .failedSync, .syncAll, .times: [Int]()
+      case .syncPart(_, let start, let end, _), .allocate(_, let start, let end):
+        [start, end &- start]
       case .powerLoss(let loss): [loss.keptNames] + loss.files.values.map(\.length)
       }
     return numbers.allSatisfy((0...FileContent.maxLength).contains)
   }
+}
+
+extension FileChange.Kind {
+  /// Nil if it concerns the whole disk.
+  var inode: Inode? {
+    switch self {
+    case .name(let change): change.inode
+    case .write(let inode, _, _), .resize(let inode, _), .sync(let inode), .failedSync(let inode),
+      .syncPart(let inode, _, _, _), .allocate(let inode, _, _), .times(let inode, _, _):
+      inode
+    case .syncAll, .powerLoss: nil
+    }
+  }
 
   /// The text for a trace. `tree` is the state before the change.
   func description(in tree: FileTree) -> String {
-    switch kind {
+    var name: String { inode.map { "'\(tree.name(of: $0))'" } ?? "" }
+    return switch self {
     case .name(let change): change.description(in: tree)
-    case .write(let file, let offset, let bytes):
-      "write bytes \(offset)..<\(offset + bytes.count) of '\(tree.name(of: file))'"
-    case .resize(let file, let length): "set the length of '\(tree.name(of: file))' to \(length)"
-    case .sync(let inode), .failedSync(let inode): "sync '\(tree.name(of: inode))'"
-    case .syncPart(let file, let start, let end, _):
-      "sync bytes \(start)..<\(end) of '\(tree.name(of: file))'"
-    case .stores: "write mapped pages"
+    case .write(_, let offset, let bytes):
+      "write bytes \(offset)..<\(offset + bytes.count) of \(name)"
+    case .resize(_, let length): "set the length of \(name) to \(length)"
+    case .allocate(_, let start, let end): "reserve bytes \(start)..<\(end) of \(name)"
+    case .times: "set the times of \(name)"
+    case .sync, .failedSync: "sync \(name)"
+    case .syncPart(_, let start, let end, _): "sync bytes \(start)..<\(end) of \(name)"
+    case .syncAll: "sync all files"
     case .powerLoss: "power loss"
     }
   }
 }
 
-extension FileChange {
-  /// Makes one change of several writes, so that they need the disk only once.
-  package init(joining writes: [FileChange]) {
-    let stores: [Store] = writes.flatMap { change -> [Store] in
-      switch change.kind {
-      case .write(let file, let offset, let bytes):
-        [Store(file: file, offset: offset, bytes: bytes)]
-      case .stores(let stores): stores
-      default: preconditionFailure("only writes can be joined")
-      }
-    }
-    self.init(kind: .stores(stores))
-  }
-}
-
-/// The creation, renaming or removal of a name. It survives a crash whole or not at all.
+/// The creation, renaming or removal of a name, or a new mode. It survives a crash whole or not at
+/// all.
 @Canonical
 struct NameChange: Canonical {
   let inode: Inode
   var old: FolderEntry?
   var new: FolderEntry?
+  var mode: FileMode?
 
-  func concerns(_ other: Inode) -> Bool { [inode, old?.folder, new?.folder].contains(other) }
+  var entries: [FolderEntry] { [old, new].compactMap(\.self) }
 
   func description(in tree: FileTree) -> String {
-    (old == nil ? "create " : new == nil ? "remove " : "rename ")
-      + [old, new].compactMap { $0.map { "'\(tree.path(of: $0))'" } }.joined(separator: " to ")
+    if entries.isEmpty { return "set the mode of '\(tree.name(of: inode))'" }
+    return (old == nil ? "create " : new == nil ? "remove " : "rename ")
+      + entries.map { "'\(tree.path(of: $0))'" }.joined(separator: " to ")
+  }
+}
+
+extension NameChange {
+  /// What some changes have touched.
+  ///
+  /// On any file system, a change survives only with the earlier ones of the same names, and with
+  /// the creation and the earlier modes of its file.
+  struct Traces {
+    private var entries = OrderedMap<FolderEntry, Bool>()
+    /// For each file, whether one of the changes has given it a mode.
+    private var setsMode = OrderedMap<Inode, Bool>()
+
+    mutating func add(_ change: NameChange) {
+      for entry in change.entries { entries[entry] = true }
+      setsMode[change.inode] = change.mode != nil || setsMode[change.inode] == true
+    }
+
+    /// Whether one of these later changes needs an earlier one.
+    func hasSuccessor(of earlier: NameChange) -> Bool {
+      sharesName(with: earlier) || earlier.mode != nil && setsMode[earlier.inode] != nil
+    }
+
+    /// Whether a later change needs one of these.
+    func hasPredecessor(of later: NameChange) -> Bool {
+      sharesName(with: later) || setsMode[later.inode] == true
+    }
+
+    private func sharesName(with change: NameChange) -> Bool {
+      change.entries.contains { entries[$0] != nil }
+    }
   }
 }
 
@@ -101,5 +138,11 @@ struct PowerLoss: Canonical {
 
   /// The number of the first changes of names that survive.
   var keptNames: Int
+  /// The positions of those among them that are lost all the same, as POSIX allows.
+  var skippedNames: [Int] = []
   var files = OrderedMap<Inode, File>()
+
+  func keepsName(at position: Int) -> Bool {
+    position < keptNames && !skippedNames.contains(position)
+  }
 }

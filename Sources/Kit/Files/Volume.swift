@@ -4,33 +4,30 @@ import NocturneMachine
 /// A node's files and descriptors, from one start on.
 @Canonical
 package struct Volume: Canonical {
-  /// The state that the duplicates of a descriptor share.
-  @Canonical
-  struct OpenFile: Canonical {
-    let inode: Inode
-    let flags: [FileCall.OpenFlag]
-    var descriptors: [Int]
-    var position = 0
-    var lock: FileCall.Lock?
-  }
+  /// The folder whose files are in memory.
+  static var memoryFolder: String { "/dev/shm" }
 
   package let store: StoreID
   /// Whether the files need no store, and so meet none of its faults.
-  private var isInMemory: Bool { store == Self.noStore }
+  var isInMemory: Bool { store == Self.noStore }
   package static var noStore: StoreID { StoreID(.max) }
   private let crashKinds: CrashKinds
-  private(set) var tree = FileTree()
-  var openFiles: [OpenFile] = []
+  private let fileSystem: FileSystemRules
+  var tree = FileTree()
+  var openFiles = OpenFiles()
   var currentFolder = Inode.home
   /// Where `..` leads from each folder that was removed while it was in use.
   var formerParents = OrderedMap<Inode, Inode>()
   /// The latest listing of each folder. Its names keep their order, as on a real file system.
   var listings = OrderedMap<Inode, [FolderEntry]>()
+  /// The time of the next changes, in nanoseconds since 1970; nil if the files have no times.
+  package var now: Int?
   private var changes: [FileChange] = []
 
-  package init(store: StoreID, crashKinds: CrashKinds) {
+  package init(store: StoreID, crashKinds: CrashKinds, _ fileSystem: FileSystemRules = .ext4) {
     self.store = store
     self.crashKinds = crashKinds
+    self.fileSystem = fileSystem
   }
 
   /// Removes the new changes. Each must reach the store before any later effect of the node.
@@ -47,16 +44,17 @@ package struct Volume: Canonical {
     _ log: [FileChange], on image: [FileChange] = [], afterPowerLoss: Bool? = nil,
     _ context: inout Context<S>
   ) {
-    var disk = Disk()
-    for change in image + log where change.isValid { disk.apply(change.kind) }
+    var disk = Disk(fileSystem)
+    for change in image + log where change.isValid { disk.apply(change) }
     if crashKinds.hasPowerLoss, disk.canLoseChanges,
       afterPowerLoss ?? crashKinds.choosesPowerLoss(&context)
     {
       let loss = disk.choosePowerLoss(&context)
       context.log("files: power loss")
       context.logLines? += disk.describe(loss).map { "lost: " + $0 }
-      disk.apply(.powerLoss(loss))
-      changes.append(FileChange(kind: .powerLoss(loss)))
+      let change = FileChange(kind: .powerLoss(loss))
+      disk.apply(change)
+      changes.append(change)
     } else if !log.isEmpty {
       context.log(
         crashKinds.hasPowerLoss && !disk.canLoseChanges
@@ -70,8 +68,9 @@ package struct Volume: Canonical {
 
   /// Closes all descriptors and leaves the current folder, because their process has ended.
   package mutating func closeAll() {
-    openFiles = []
+    openFiles = OpenFiles()
     currentFolder = .home
+    tree.forgetUnreachable()
     formerParents = OrderedMap()
   }
 
@@ -81,43 +80,53 @@ package struct Volume: Canonical {
     switch call {
     case .open(let path, let flags): return .number(try open(path, flags, &context))
     case .close(let descriptor): try close(descriptor)
-    case .duplicate(let descriptor): return .number(try duplicate(descriptor))
+    case .duplicate(let descriptor):
+      guard let new = openFiles.duplicate(descriptor) else { throw .badDescriptor }
+      return .number(new)
     case .read(let descriptor, let count, let offset):
-      return .bytes(try read(descriptor, count, at: offset))
+      return .bytes(try read(descriptor, count, at: offset, mayFail: true, &context))
+    case .readMapped(let descriptor, let count, let offset):
+      return .bytes(try read(descriptor, count, at: offset, mayFail: false, &context))
     case .write(let descriptor, let bytes, let offset):
-      try write(descriptor, bytes, at: offset, &context)
+      let count = try write(descriptor, bytes, at: offset, &context)
+      if count < bytes.count { return .number(count) }
     case .writeMapped(let descriptor, let bytes, let offset):
-      try write(descriptor, bytes, at: offset, isMapped: true, &context)
+      try store(bytes, in: descriptor, at: offset, mayFail: true, &context)
     case .seek(let descriptor, let distance, let origin):
       return .number(try seek(descriptor, by: distance, from: origin))
     case .truncate(let descriptor, let length): try truncate(descriptor, to: length, &context)
-    case .sync(let descriptor): try make(.sync(openFiles[index(of: descriptor)].inode), &context)
+    case .allocate(let descriptor, let range): try allocate(descriptor, range, &context)
+    case .sync(let descriptor): try sync(descriptor, nil, &context)
     case .syncPart(let descriptor, let part): try sync(descriptor, part, &context)
     case .lock(let descriptor, let kind): try lock(descriptor, kind)
-    case .status(let path): return status(of: try find(path).existing())
-    case .statusOfOpen(let descriptor):
-      return status(of: openFiles[try index(of: descriptor)].inode)
-    case .list(let path): return .names(try list(path, &context))
+    case .status(let path): return FileResult(try status(at: path))
+    case .statusOfOpen(let descriptor): return FileResult(try status(ofOpen: descriptor))
+    case .list(let path): return .names(try list(find(path).existing(), &context).map(\.text))
     case .makeFolder(let path): _ = try create(at: find(path), isFolder: true, &context)
     case .removeFolder(let path): try remove(path, isFolder: true, &context)
     case .remove(let path): try remove(path, isFolder: false, &context)
     case .rename(let old, let new): try rename(find(old), to: find(new), &context)
     case .link(let old, let new): try link(find(old).existing(), as: find(new), &context)
     case .changeFolder(let path): try changeFolder(to: path)
-    case .currentFolder: return .bytes(try pathOfCurrentFolder())
+    case .currentFolder: return .bytes(try path(of: currentFolder))
+    case .space: return .space(all: allBlocks(context), free: freeBlocks(context))
     }
     return .done
   }
 
   /// Makes a change, unless the store fails.
-  mutating func make<S>(_ kind: FileChange.Kind, _ context: inout Context<S>) throws(FileFailure) {
-    if isInMemory { return tree.apply(kind) }
-    let change = FileChange(kind: kind)
-    let outcome = context.outcomeOfWrite(to: store)
+  mutating func make<S>(
+    _ kind: FileChange.Kind, mayFail: Bool = true, _ context: inout Context<S>
+  ) throws(FileFailure) {
+    let change = FileChange(kind: kind, time: now)
+    if isInMemory { return tree.apply(change) }
+    let isOnDisk = kind.inode?.isInMemory != true
+    guard isOnDisk || change.isCached else { return }
+    let outcome = mayFail && isOnDisk ? context.outcomeOfWrite(to: store) : .stored
     let note = outcome == .stored ? "" : outcome == .failed ? ": EIO" : ": EIO, but it is done"
-    context.log("files: " + change.description(in: tree) + note)
+    context.log("files: " + kind.description(in: tree) + note)
     if outcome != .failed {
-      tree.apply(kind)
+      tree.apply(change)
       changes.append(change)
     } else if case .sync(let inode) = kind {
       changes.append(FileChange(kind: .failedSync(inode)))
@@ -127,12 +136,22 @@ package struct Volume: Canonical {
     if outcome != .stored { throw .inputOutput }
   }
 
-  private func status(of inode: Inode) -> FileResult {
-    .status(
-      inode: inode.number, isFolder: inode.isFolder, length: tree[inode].length,
-      links: tree.names.count { $0.value == inode })
+  /// Whether a fault of the store fails a read, or finds no space for a write.
+  func meetsFault<S>(_ access: StoreAccess, _ context: inout Context<S>) -> Bool {
+    !isInMemory && context.isRefused(access, by: store)
   }
 }
+
+extension FileResult {
+  fileprivate init(_ status: InodeStatus) {
+    self = .status(
+      inode: status.number, isFolder: status.mode.kind == .folder, length: status.length,
+      links: status.links)
+  }
+}
+
+/// The rules by which changes of names reach the disk.
+package enum FileSystemRules: UInt8, CaseIterable, Canonical { case ext4, posix }
 
 /// The kinds of crash that a fault model allows.
 @Canonical

@@ -14,6 +14,7 @@ public protocol SystemWithFiles: System {
 
 extension SystemWithFiles {
   public static func isFileChange(_ record: Record) -> Bool { change(in: record) != nil }
+  public static func isCached(_ record: Record) -> Bool { change(in: record)?.isCached == true }
 }
 
 /// A node's files. Each change holds back the node's later effects, as a system call would.
@@ -24,7 +25,8 @@ extension SystemWithFiles {
 ///   defer { files.endStep(&context) }
 ///   do {
 ///     let file = try files.open("vote", [.write, .create], &context)
-///     try files.perform(.write(file, [value]), &context)
+///     // A full disk may take only some of the bytes.
+///     guard try files.perform(.write(file, [value]), &context) == .done else { return }
 ///     try files.perform(.sync(file), &context)
 ///     context.send(.vote(value), to: leader)
 ///   } catch { context.log("no vote: \(error)") }
@@ -82,7 +84,8 @@ extension CrashKinds {
 
 extension Volume {
   package init(_ model: FaultModel, store: StoreID) {
-    self.init(store: store, crashKinds: CrashKinds(model))
+    self.init(
+      store: store, crashKinds: CrashKinds(model), model.fileSystem == .posix ? .posix : .ext4)
   }
 
   package mutating func writeChanges<S: SystemWithFiles>(

@@ -29,6 +29,8 @@ package struct RunRequest: Sendable {
   package var comparesStates = true
   /// Whether the events have states, their changes, and whole messages and writes.
   package var keepsValues = false
+  /// Whether the events have the system calls of programs on the kernel for Linux.
+  package var tracesCalls = false
   /// Whether the run finds `RunOutcome.lastNewFacts` within `captured`.
   package var findsLastNewFacts = false
   /// Whether the run finds `RunOutcome.waitingTasks` at its end.

@@ -18,9 +18,7 @@ extension SimulationPlan {
     bandwidth = scenario.bandwidth
     profile = { table.profileIndex(from: $0, to: $1) }
     let storeProfiles = stores.map { name in
-      scenario.stores.first { $0.name == name }.map {
-        StoreProfile(delay: $0.value.delay.sampler, hasChecksums: $0.value.hasChecksums)
-      } ?? StoreProfile()
+      scenario.stores.first { $0.name == name }?.value.profile ?? StoreProfile()
     }
     self.stores = { _, store in storeProfiles[Int(store.index)] }
     configureProcessors(scenario)

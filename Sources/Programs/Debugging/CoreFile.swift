@@ -30,8 +30,8 @@ struct CoreFile {
     }
     // gdb takes the code from the program's own files.
     regions = memory.regions.filter {
-      $0.protection.has(Protection.read) && $0.range.count < 1 << 36
-        && ($0.source == nil || !$0.protection.has(Protection.execute))
+      $0.isReadable && $0.range.count < 1 << 36
+        && ($0.source == nil || !$0.isExecutable)
     }
   }
 

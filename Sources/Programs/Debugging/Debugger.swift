@@ -1,4 +1,5 @@
 import NocturneExternalNodes
+import NocturneHost
 import NocturneKit
 import NocturneLinux
 
@@ -60,7 +61,7 @@ package final class Debugger: Inspector {
     let own: Memory = thread.process.memory
     while connection != nil, own === memory {
       if step?.thread === thread, step?.hasBegun == true { stop(thread, signal: nil) }
-      if connection?.hasInterrupt == true { serve(Halt(thread, signal: Signal.interrupt)) }
+      if connection?.hasInterrupt == true { serve(Halt(thread, signal: Int(SIGINT))) }
       let isStepping: Bool = step?.thread === thread
       if isStepping { step?.hasBegun = true }
       let originals: [(Int, Bytes)] = breakpoints.map { ($0, own.readPrefix(1, at: $0)) }
@@ -72,9 +73,9 @@ package final class Debugger: Inspector {
       switch result {
       case .stepped: break
       case .fault(let info)
-      where info.signal == Signal.trap && breakpoints.contains(thread.registers[.rip] - 1):
+      where info.signal == Int(SIGTRAP) && breakpoints.contains(thread.registers[.rip] - 1):
         thread.registers[.rip] -= 1
-        serve(Halt(thread, signal: Signal.trap, isAtBreakpoint: true))
+        serve(Halt(thread, signal: Int(SIGTRAP), isAtBreakpoint: true))
       default: return result
       }
     }
@@ -87,7 +88,7 @@ package final class Debugger: Inspector {
     if awaitsProgram {
       connection?.awaitGDB()
     } else {
-      serve(Halt(thread, signal: signal ?? Signal.trap))
+      serve(Halt(thread, signal: signal ?? Int(SIGTRAP)))
     }
   }
 
@@ -187,11 +188,36 @@ package final class Debugger: Inspector {
     case "qAttached": text = "1"
     case "qThreadExtraInfo":
       text = Bytes((halt.thread(Int(fields.last ?? "", radix: 16))?.name ?? "").utf8).hex
+    case "qGetTLSAddr":
+      let numbers: [Int] =
+        fields.dropFirst().compactMap { Int($0, radix: 16)?.bounded } + [0, 0, 0]
+      let block: Int? = halt.thread(numbers[0]).flatMap {
+        localStorage(of: $0, linkMap: numbers[2])
+      }
+      text = block.map { ($0 + numbers[1]).hexadecimal } ?? "E01"
     case "qRcmd":
       text = Bytes((monitor(Self.bytes(fields.last ?? "").text(), halt) + "\n").utf8).hex
     default: text = ""
     }
     return Bytes(text.utf8)
+  }
+
+  /// The address of a thread's variables in one executable or library.
+  ///
+  /// - Parameter linkMap: The dynamic linker's record of that file; 0 in a static program.
+  /// - Source: Drepper, *ELF Handling For Thread-Local Storage*, §3.4.
+  private func localStorage(of thread: GuestThread, linkMap: Int) -> Int? {
+    let memory: Memory = thread.process.memory
+    var module: Int = 1
+    // For debuggers, glibc describes each field by its size, its count and its offset.
+    if linkMap != 0, let field = stacks.address(of: "_thread_db_link_map_l_tls_modid", in: memory) {
+      let offset: Int = memory.readPrefix(12, at: field).int32(at: 8)
+      module = memory.readPrefix(8, at: (linkMap + offset).bounded).number(at: 0).bounded
+    }
+    guard let vector = try? memory.word(at: thread.registers[.fsBase].bounded + 8),
+      let block = try? memory.word(at: vector.bounded + 16 * module), block > 0
+    else { return nil }
+    return block.bounded
   }
 
   private func monitor(_ command: String, _ halt: Halt) -> String {

@@ -51,7 +51,7 @@ struct DWARFReader {
 /// - Source: The Linux Standard Base, "Exception Frames", and DWARF 5, section 6.4.
 package struct FrameTable {
   /// What several functions have in common.
-  private struct Preamble {
+  private struct CIE {
     var codeUnit: Int = 1
     var dataUnit: Int = 1
     var encoding: Int = 0
@@ -61,13 +61,13 @@ package struct FrameTable {
 
   private struct Entry {
     let code: Range<Int>
-    let preamble: Int
+    let cie: Int
     /// The rest of its record.
     let rest: Range<Int>
   }
 
   private var reader: DWARFReader
-  private var preambles: [Int: Preamble] = [:]
+  private var cies: [Int: CIE] = [:]
   private var entries: [Entry] = []
 
   package init(_ elf: ELFFile) {
@@ -81,34 +81,34 @@ package struct FrameTable {
       let start: Int = reader.position
       let distance: Int = reader.fixed(4)
       if distance == 0 {
-        preambles[start - 4] = readPreamble(until: start + length)
-      } else if let encoding = preambles[start - distance]?.encoding {
+        cies[start - 4] = readCIE(until: start + length)
+      } else if let encoding = cies[start - distance]?.encoding {
         let first: Int = reader.pointer(encoding).bounded
         let code: Range<Int> = first..<first + reader.pointer(encoding & 0xF).bounded
         let rest: Range<Int> = min(reader.position, start + length)..<start + length
-        entries.append(Entry(code: code, preamble: start - distance, rest: rest))
+        entries.append(Entry(code: code, cie: start - distance, rest: rest))
       }
       reader.position = start + length
     }
     entries.sort { $0.code.lowerBound < $1.code.lowerBound }
   }
 
-  private mutating func readPreamble(until end: Int) -> Preamble {
-    var preamble: Preamble = Preamble()
+  private mutating func readCIE(until end: Int) -> CIE {
+    var cie: CIE = CIE()
     let letters: String = Bytes(reader.bytes.dropFirst(reader.position + 1).prefix(8)).text()
     reader.position += letters.utf8.count + 2
-    preamble.codeUnit = reader.variable()
-    preamble.dataUnit = reader.variable(isSigned: true)
+    cie.codeUnit = reader.variable()
+    cie.dataUnit = reader.variable(isSigned: true)
     _ = reader.variable()  // The column of the return address is always that of rip.
-    preamble.hasExtraData = letters.hasPrefix("z")
-    var extra: DWARFReader = preamble.hasExtraData ? reader.block() : reader
+    cie.hasExtraData = letters.hasPrefix("z")
+    var extra: DWARFReader = cie.hasExtraData ? reader.block() : reader
     for letter in letters.dropFirst() where letter != "S" {
       let encoding: Int = extra.fixed(1)
-      if letter == "R" { preamble.encoding = encoding }
+      if letter == "R" { cie.encoding = encoding }
       if letter == "P" { _ = extra.pointer(encoding) }
     }
-    preamble.instructions = min(reader.position, end)..<end
-    return preamble
+    cie.instructions = min(reader.position, end)..<end
+    return cie
   }
 
   private func entry(at address: Int) -> Entry? {
@@ -126,17 +126,17 @@ package struct FrameTable {
   package func function(at address: Int) -> Range<Int>? { entry(at: address)?.code }
 
   func rules(at address: Int) -> FrameRules? {
-    guard let entry = entry(at: address), let preamble = preambles[entry.preamble] else {
+    guard let entry = entry(at: address), let cie = cies[entry.cie] else {
       return nil
     }
     var program = FrameProgram(
-      reader, codeUnit: preamble.codeUnit, dataUnit: preamble.dataUnit,
+      reader, codeUnit: cie.codeUnit, dataUnit: cie.dataUnit,
       distance: address - entry.code.lowerBound)
-    program.run(preamble.instructions)
+    program.run(cie.instructions)
     program.initial = program.rules
     var own: DWARFReader = reader
     own.position = entry.rest.lowerBound
-    if preamble.hasExtraData { _ = own.block() }
+    if cie.hasExtraData { _ = own.block() }
     program.run(min(own.position, entry.rest.upperBound)..<entry.rest.upperBound)
     return program.rules
   }

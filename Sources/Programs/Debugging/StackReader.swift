@@ -85,7 +85,7 @@ struct StackReader {
 
   /// The address of a variable that some mapped file defines.
   mutating func address(of name: String, in memory: Memory) -> Int? {
-    for region in memory.regions where region.protection.has(Protection.execute) {
+    for region in memory.regions where region.isExecutable {
       guard let (library, own) = find(region.range.lowerBound, in: memory),
         let address = library.symbols.variable(named: name)
       else { continue }
@@ -129,7 +129,7 @@ struct StackReader {
       }
       if places.isEmpty {
         let below: Int = (registers[.rsp].bounded - SignalFrame.redZone).bounded
-        hasOverflowed = memory.region(at: below)?.protection.has(Protection.write) != true
+        hasOverflowed = memory.region(at: below)?.isWritable != true
       }
       let address: Int = registers[.rip].bounded - (isReturnAddress ? 1 : 0)
       if isCode(address, in: memory) { places.append(address) } else if isReturnAddress { break }
@@ -145,7 +145,7 @@ struct StackReader {
   }
 
   private func isCode(_ address: Int, in memory: Memory) -> Bool {
-    memory.region(at: address.bounded)?.protection.has(Protection.execute) == true
+    memory.region(at: address.bounded)?.isExecutable == true
   }
 
   /// Returns the file that is mapped at an address, and that file's own address for it.

@@ -46,7 +46,7 @@ enum SwiftTasks {
 
   private static func objects(in memory: Memory, startingWith word: Int) -> [Int] {
     let heap: [Region] = memory.regions.filter {
-      $0.source == nil && $0.protection.has(Protection.write)
+      $0.source == nil && $0.isWritable
     }
     let zeros: Bytes = Bytes(zeros: chunkSize)
     let lowest: UInt8 = UInt8(truncatingIfNeeded: word)

@@ -165,8 +165,7 @@ package final class ExternalProgram: NodeHost {
       || request.comparesStates && request.keptEvents?.isEmpty == false
     let session = Session(
       conversation, scenario, isSearch: false, seed: request.seed, describes: describes,
-      declared: declared,
-      checksSpec: !request.specs.isEmpty)
+      tracesCalls: request.tracesCalls, declared: declared, checksSpec: !request.specs.isEmpty)
     // One full timeout has shown the hang. Without this, each further run would wait as long.
     let hangs = request.cutsKnownHangsShort ? state.withLock(\.hangs) : []
     conversation.shouldStop = { [unowned conversation] in hangs.contains(conversation.kindOfHang)

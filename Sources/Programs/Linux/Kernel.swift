@@ -15,8 +15,15 @@ package final class Kernel {
   var disk: Disk = Disk()
   var network: Network = Network()
   var scheduler: Scheduler
-  var locks: RecordLocks = RecordLocks()
+  let table: CallTable = CallTable()
+  /// Nil unless the engine traces the calls.
+  var callLog: CallLog?
+  var locks: FileLocks = FileLocks()
+  var namedPipes: [FileStatus.Identity: Pipe] = [:]
+  var segments: [Segment] = []
   var timers: [IntervalTimer] = []
+  /// The timers that count CPU time.
+  var processorTimers: [IntervalTimer] = []
   /// Nil unless the program is that of `--node`.
   private(set) var channel: Channel?
   var evidence: FailureEvidence = FailureEvidence()
@@ -30,6 +37,9 @@ package final class Kernel {
   var ending: Ending?
   private var entropy: RandomStream
   private var lastID: Int
+  private var lastInode: Int = 0
+  /// The monotonic time at which the wall clock will next jump.
+  private var nextClockStep: Int = .max
 
   package var process: GuestProcess { current.process }
   package var memory: Memory { current.process.memory }
@@ -58,8 +68,9 @@ package final class Kernel {
       _ = try first.descriptors.add(file)
     }
     channel = node.map { Channel(takesPauses: $0.takesPauses, self) }
+    callLog = machine.tracesCalls ? CallLog() : nil
     take(input: start)
-    findRealFoldersOnDisk()
+    first.startTime = clock.now
   }
 
   /// Runs the program until it ends, and then only serves a debugger.
@@ -67,15 +78,21 @@ package final class Kernel {
     // Machines never start at the same instant.
     let delay: Int = (1 + scheduler.draw(below: 10_000)) * Nanoseconds.microsecond
     current.attempt = Attempt(nil)
-    current.block(for: .start, until: clock.now + delay)
+    current.block(for: .start, until: deadline(after: delay))
+    mountDisk()
     while ending == nil { advance() }
-    _ = serveDebugger(
-      engine.reply((ending?.fields ?? []) + real.takeLoadedFiles()), signal: ending?.signal)
+    _ = serveDebugger(reply(ending?.fields ?? []), signal: ending?.signal)
   }
 
   func makeID() -> Int {
     lastID += 1
     return lastID
+  }
+
+  /// A number for a file or a segment that has no path.
+  func makeInode() -> Int {
+    lastInode += 1
+    return lastInode
   }
 
   func randomBytes(_ count: Int) -> Bytes {
@@ -91,17 +108,20 @@ package final class Kernel {
     sendMappedStores()
     if threads.allSatisfy({ $0.wait != nil }) { channel?.reportStall() }
     if threads.contains(where: { $0.wait == nil }) { return }
-    let waking: Int = threads.reduce(Int.never) { min($0, $1.wakeTime) }
-    scheduler.busyness = 0
-    endStep(wakingAt: waking, after: nil)
+    scheduler.work = 0
+    endStep(wakingAt: threads.map(\.wakeTime), after: nil)
   }
 
   /// Replies, and takes the next input.
   ///
   /// - Parameter failure: That of a child or a thread, which the node survives.
-  func endStep(wakingAt waking: Int, after failure: Ending?) {
-    let first: Int = timers.reduce(waking) { min($0, $1.deadline) }
-    if first == .never, scheduler.timerDeadline != .never {
+  func endStep(wakingAt waking: [Deadline], after failure: Ending?) {
+    let deadlines: [Deadline] = waking + timers.map(\.deadline)
+    let followsWall: Bool = deadlines.contains { $0.clock == .wall }
+    let first: Int = deadlines.reduce(followsWall ? nextClockStep : .max) {
+      min($0, clock.monotonicTime(of: $1))
+    }
+    if first == .max, scheduler.timerDeadline != .max {
       engine.add(effect: "cancel", JSON(LinuxBinary.timerName))
     } else if first != scheduler.timerDeadline {
       let unit: Int = Nanoseconds.microsecond
@@ -109,11 +129,17 @@ package final class Kernel {
       engine.add(effect: "timer", JSON(LinuxBinary.timerName), JSON(max(delay, 1)))
     }
     scheduler.timerDeadline = first
-    if !disk.isWriting { evidence.forgetLatestLack() }
+    if threads.allSatisfy({ $0.wait != .disk }) { evidence.forgetLatestLack() }
     let spins = threads.first { $0.wait == .otherThreads }.map { [("spins", JSON($0.loop))] }
     let panic: [(String, JSON)] = failure.map { $0.fields + [("survives", JSON(true))] } ?? []
-    let next: Bytes = engine.reply((spins ?? []) + panic + real.takeLoadedFiles())
-    take(input: serveDebugger(next, signal: failure?.signal))
+    take(input: serveDebugger(reply((spins ?? []) + panic), signal: failure?.signal))
+  }
+
+  /// Returns the next line.
+  private func reply(_ fields: [(String, JSON)]) -> Bytes {
+    let shown: [GuestThread] = threads.filter { $0.wait != .disk || ending != nil }
+    return engine.reply(
+      fields + real.takeLoadedFiles() + (callLog?.takeField(showing: shown) ?? []))
   }
 
   private static let maxTimerMicroseconds: Int = 365 * 86_400 * 1_000_000
@@ -122,20 +148,16 @@ package final class Kernel {
     var field: [String: JSON] = [:]
     for (key, value) in JSON(trusting: line[...]).members { field[key.stringValue ?? ""] = value }
     engine.sequenceNumber = field["seq"]?.int ?? 0
-    let now: Int = field["now"]?.int ?? 0
-    // The wire protocol gives these origins.
-    let monotonic: Int = field["monotonic"]?.int ?? now + 1_000_000_000_000
-    clock.set(
-      wallMicroseconds: machine.date * 1_000_000 + now,
-      monotonicMicroseconds: monotonic + machine.index * 1_000_000_000)
+    setClocks(
+      now: field["now"]?.int ?? 0, monotonic: field["monotonic"]?.int, step: field["step"]?.int)
     channel?.nextTicket = field["ticket"]?.int ?? 0
     switch field["in"]?.stringValue {
-    case "timer": scheduler.timerDeadline = .never
+    case "timer": scheduler.timerDeadline = .max
     case "sockets": network.take(news: field["news"]?.parts ?? [])
     case "written":
-      disk.isWriting = false
-      wakeThreads(waitingFor: .disk)
-    case "sigterm": send(SignalInfo(Signal.terminate, from: nil), to: processes[0])
+      endWaits(forChange: field["of"]?.int ?? 0)
+      endRequests(forChange: field["of"]?.int ?? 0)
+    case "sigterm": send(SignalInfo(SIGTERM, from: nil), to: processes[0])
     case "pause" where channel?.takesPauses == true, "resume" where channel?.takesPauses == true:
       channel?.pass(line)
     case "pause": scheduler.planPause(key: field["key"]?.int ?? 0, task: field["task"]?.int ?? 0)
@@ -144,8 +166,21 @@ package final class Kernel {
       channel?.pass(field["in"] ?? JSON(""), ofWrite: field["of"]?.int ?? 0)
     default: channel?.pass(line)
     }
-    for timer in timers { timer.expire(at: clock.now) }
-    for thread in threads where thread.wakeTime <= clock.now { thread.wake() }
+    for timer in timers { timer.expire(by: clock) }
+    for thread in threads where clock.monotonicTime(of: thread.wakeTime) <= clock.now {
+      thread.wake()
+    }
+  }
+
+  /// The values are those of an input, in microseconds. The wire protocol gives their origins.
+  private func setClocks(now: Int, monotonic: Int?, step: Int?) {
+    let offset: Int = machine.index * 1_000_000_000
+    let before: Int = clock.bootTime
+    clock.set(
+      wallMicroseconds: machine.date * 1_000_000 + now,
+      monotonicMicroseconds: (monotonic ?? now + 1_000_000_000_000) + offset)
+    nextClockStep = step.map { ($0 + offset) * Nanoseconds.microsecond } ?? .max
+    if clock.bootTime != before { for timer in timers { timer.onClockStep?() } }
   }
 
   /// Answers the lines that ask for gdb, or for the waiting tasks. Returns the first other line.

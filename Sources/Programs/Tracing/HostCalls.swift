@@ -1,5 +1,6 @@
 #if os(Linux) && arch(x86_64)
   import NocturneCTrace
+  import NocturneExternalNodes
   import NocturneHost
   import NocturneLinux
 
@@ -16,13 +17,14 @@
     guard -4_095..<0 ~= result else { return result }
     let error: Errno = Errno(rawValue: -result) ?? .eio
     if [.emfile, .enfile, .enospc].contains(error) { giveUp(lacking: "descriptors or memory") }
+    if error == .enomem { giveUp(lacking: "memory or addresses") }
     throw error
   }
 
   /// Ends the kernel, because the program would be blamed for what the real machine lacks.
   func giveUp(lacking thing: String) -> Never {
     try? FileSystem.writeAll(
-      Bytes("the real machine has run out of \(thing)\n".utf8), to: STDERR_FILENO)
+      Bytes("\n\(LinuxBinary.shortagePrefix)\(thing)\n".utf8), to: STDERR_FILENO)
     _exit(EXIT_FAILURE)
   }
 

@@ -13,28 +13,58 @@
       [0xB8, 0, 0, 0, 0], [0xB8, 1, 0, 0, 0],
     ]
     private static let maxFunctionSize: Int = 1 << 18
+    private static let maxDistanceWithoutFrame: Int = 1_024
 
     /// The offsets in the file of the bytes to replace.
     static func offsets(in file: DescriptorFile) -> [Int] {
       guard let elf = ELFFile(file) else { return [] }
       let code: [ELFFile.Segment] = elf.loadedSegments.filter {
-        $0.protection.has(Protection.execute)
+        $0.isExecutable
       }
       let found: [Int] = code.flatMap { candidates(in: file, $0.offset..<$0.offset + $0.fileSize) }
       if found.isEmpty { return [] }
       let frames: FrameTable = FrameTable(elf)
+      // None of Go's code has frames, so each of its many candidates would cost a search.
+      let isGo: Bool = elf.sections.contains { $0.name == ".go.buildinfo" }
       return found.filter { offset in
-        guard let address = elf.address(ofOffset: offset),
-          let function = frames.function(at: address)
-        else {
+        guard let address = elf.address(ofOffset: offset) else { return false }
+        var start: Int? = frames.function(at: address).map { offset - (address - $0.lowerBound) }
+        if start == nil, !isGo { start = startOfFunction(before: offset, in: file, code) }
+        guard let start else {
           return file.read(2, at: offset).last == TrappedInstruction.cpuidByte
             && beforeCpuidInGo.contains { file.read($0.count, at: offset - $0.count) == $0 }
         }
-        let distance: Int = address - function.lowerBound
-        return distance < maxFunctionSize
+        return offset - start < maxFunctionSize
           && isOpcode(
-            at: distance, in: file.read(distance + InstructionLength.maximum, at: offset - distance)
+            at: offset - start, in: file.read(offset - start + InstructionLength.maximum, at: start)
           )
+      }
+    }
+
+    /// For code without an entry in the table of frames, as from an assembler: the place shortly
+    /// before an offset to which some `call` leads. No call leads to a table of constants.
+    private static func startOfFunction(
+      before offset: Int, in file: DescriptorFile, _ code: [ELFFile.Segment]
+    ) -> Int? {
+      let call: UInt8 = 0xE8
+      let length: Int = 5
+      guard let segment = code.first(where: { $0.offset..<$0.offset + $0.fileSize ~= offset })
+      else { return nil }
+      // Safe: each index is at least one instruction before the end.
+      return unsafe file.withBytes { bytes in
+        var nearest: Int?
+        for place in stride(
+          from: segment.offset,
+          through: min(segment.offset + segment.fileSize, bytes.count) - length, by: 1)
+        {
+          // Safe: as above.
+          guard unsafe bytes[place] == call else { continue }
+          let target: Int =
+            place + length
+            + Int(unsafe bytes.loadUnaligned(fromByteOffset: place + 1, as: Int32.self))
+          if (nearest ?? offset - maxDistanceWithoutFrame)...offset ~= target { nearest = target }
+        }
+        return nearest
       }
     }
 

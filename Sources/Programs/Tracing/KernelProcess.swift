@@ -11,6 +11,7 @@ enum HostRefusal: String, Error {
   case noPtrace =
     "this machine does not allow ptrace; a debugger, an emulator or a security policy may prevent it"
   case noSeccomp = "this machine does not allow seccomp"
+  case noMemoryAccess = "this machine does not allow process_vm_readv and process_vm_writev"
   case noMemory = "this machine does not allow executable memory without a file"
 }
 

@@ -7,7 +7,8 @@
   final class TracedSpace: AddressSpace {
     /// The bits of the flags that a single step or a fault sets.
     private static let traceFlags: Int = 0x1_0100
-    private static let discardAdvice: Int = 4
+    /// `MREMAP_MAYMOVE` and `MREMAP_FIXED`, which the C library does not always declare.
+    private static let moveFlags: Int = 3
 
     let tracee: Tracee
     private unowned let host: TracingHardware
@@ -42,15 +43,14 @@
 
     func map(_ region: Region) throws(Errno) {
       let file: DescriptorFile? = region.source?.file as? DescriptorFile
-      let flags: Int =
-        MapFlag.fixed | MapFlag.noReserve | (region.isShared ? MapFlag.shared : MapFlag.private)
-        | (file == nil ? MapFlag.anonymous : 0)
+      let sharing: CInt = region.isShared ? MAP_SHARED : MAP_PRIVATE
+      let flags: Int = Int(MAP_FIXED | MAP_NORESERVE | sharing | (file == nil ? MAP_ANONYMOUS : 0))
       let start: Int = region.range.lowerBound
       try checked(
         tracee.inject(
           .mmap, start, region.range.count, region.protection, flags, file?.descriptor ?? -1,
           region.offset))
-      guard let file, region.protection.has(Protection.execute), !region.isShared else { return }
+      guard let file, region.isExecutable, !region.isShared else { return }
       for offset in file.patches where region.range.contains(start + offset - region.offset) {
         _ = tracee.poke(TrappedInstruction.patch, at: start + offset - region.offset)
       }
@@ -63,13 +63,14 @@
     }
 
     func move(_ old: Range<Int>, to new: Range<Int>) throws(Errno) {
-      let flags: Int = old.lowerBound == new.lowerBound ? 0 : MapFlag.mayMove | MapFlag.moveTo
+      let flags: Int = old.lowerBound == new.lowerBound ? 0 : Self.moveFlags
       try checked(
         tracee.inject(.mremap, old.lowerBound, old.count, new.count, flags, new.lowerBound))
     }
 
-    func discard(_ range: Range<Int>) {
-      tracee.inject(.madvise, range.lowerBound, range.count, Self.discardAdvice)
+    func discard(_ range: Range<Int>, evenIfShared: Bool) {
+      let advice: CInt = evenIfShared ? MADV_REMOVE : MADV_DONTNEED
+      tracee.inject(.madvise, range.lowerBound, range.count, Int(advice))
     }
 
     func usedPages(in range: Range<Int>) -> [Int] {

@@ -58,9 +58,16 @@
       let noNewPrivileges: Int = 38
       let setFilter: Int = 1
       let keepsSpeculation: Int = 4
+      // The flag only saves time, and gVisor refuses it.
       guard blank.inject(.prctl, noNewPrivileges, 1) == 0,
-        blank.inject(.seccomp, setFilter, keepsSpeculation, Layout.end + filterOffset) == 0
+        [keepsSpeculation, 0].contains(where: {
+          blank.inject(.seccomp, setFilter, $0, Layout.end + filterOffset) == 0
+        })
       else { throw .noSeccomp }
+      guard blank.write([0], at: Layout.clockPage), blank.read(1, at: Layout.clockPage) == [0]
+      else {
+        throw .noMemoryAccess
+      }
       let above: Int = Layout.clockPage + Layout.pageSize
       blank.inject(.munmap, 0, Layout.end)
       blank.inject(.munmap, above, Layout.limit - Layout.pageSize - above)

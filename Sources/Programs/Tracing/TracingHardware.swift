@@ -35,6 +35,7 @@
       limits[0] = limits[1]
       _ = withAddress(of: &limits) { hostCall(.setrlimit, descriptors, $0) }
       signal(SIGPIPE, SIG_IGN)
+      signal(SIGXFSZ, SIG_IGN)
       blank = try Tracee.makeBlank()
       initialVectors = Self.reset(blank.vectors)
       clockFunctions = ["clock_gettime", "gettimeofday", "time"].enumerated().map { index, name in
@@ -51,11 +52,11 @@
       guard let stub = try? DescriptorFile() else { throw .noMemory }
       stub.write(Tracee.stubPage, at: 0)
       let code: Int = hostCall(
-        .mmap, Layout.end, Layout.pageSize, Protection.read | Protection.execute,
-        MapFlag.private | MapFlag.fixed, stub.descriptor)
+        .mmap, Layout.end, Layout.pageSize, Int(PROT_READ | PROT_EXEC),
+        Int(MAP_PRIVATE | MAP_FIXED), stub.descriptor)
       let clock: Int = hostCall(
-        .mmap, Layout.clockPage, Layout.pageSize, Protection.read | Protection.write,
-        MapFlag.shared | MapFlag.fixed | MapFlag.anonymous, -1)
+        .mmap, Layout.clockPage, Layout.pageSize, Int(PROT_READ | PROT_WRITE),
+        Int(MAP_SHARED | MAP_FIXED | MAP_ANONYMOUS), -1)
       withExtendedLifetime(stub) {}
       guard code == Layout.end, clock == Layout.clockPage else { throw .noMemory }
     }
@@ -107,9 +108,9 @@
           withAddress(of: &status) { hostCall(.lstat, name, $0) }
         })
       return FileStatus(
-        FileStatus.Kind(rawValue: Int(status.st_mode & S_IFMT)) ?? .unknown,
+        FileStatus.Kind(mode: Int(status.st_mode)),
         permissions: Int(status.st_mode & 0o777), size: status.st_size,
-        modified: status.st_mtim.tv_sec)
+        modifiedSeconds: status.st_mtim.tv_sec)
     }
 
     func target(ofRealLink path: String) throws(Errno) -> String {

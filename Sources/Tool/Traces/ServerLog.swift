@@ -58,13 +58,15 @@ package struct ServerLog {
       if text.hasPrefix(TraceEntry.processPrefix) {
         let kind: Line.Kind = event.microseconds > 0 ? .fault : .output
         lines.append((kind, String(text.trimmingPrefix(TraceEntry.processPrefix))))
+      } else if text.hasPrefix(TraceEntry.callPrefix) {
+        lines.append((.output, String(text.trimmingPrefix(TraceEntry.callPrefix))))
       } else if ["lost: ", "paused: ", "resumed: "].contains(where: text.hasPrefix) {
         lines.append((.fault, text))
       } else if text.contains(TraceEntry.forgeryPrefix) {
         lines.append((.forgery, text))
       } else if !text.hasPrefix("files: ") {
         lines.append((.output, text.replacing("\t", with: "  ")))
-      } else if text.contains(": EIO") {
+      } else if text.contains(": EIO") || text.hasSuffix(": ENOSPC") {
         lines.append((.fault, text))
       }
     }

@@ -7,6 +7,8 @@ package enum TraceFormat: String, CaseIterable, Sendable {
   case text
   /// Only faults, facts and log lines.
   case log
+  /// The same, with the system calls of Linux programs, as strace shows them.
+  case calls
   /// One line of JSON per event.
   case jsonl
   /// A space-time diagram of the violation, or else of the last events.
@@ -51,7 +53,7 @@ package struct TraceWriter: Sendable {
     let head = hasBegun ? "" : frame.head
     switch form {
     case .text: return TraceFormatter.plainText(entries)
-    case .log: return ServerLog(entries).texts.map { $0 + "\n" }.joined()
+    case .log, .calls: return ServerLog(entries).texts.map { $0 + "\n" }.joined()
     case .jsonl: return TraceFormatter.jsonLines(entries)
     case .svg:
       last = (last + entries).suffix(Self.maxDrawnEvents)
@@ -65,7 +67,7 @@ package struct TraceWriter: Sendable {
 
   package var frame: (head: String, tail: String) {
     switch form {
-    case .text, .log, .jsonl, .svg: ("", "")
+    case .text, .log, .calls, .jsonl, .svg: ("", "")
     case .perfetto:
       (
         #"{"traceEvents":[{"ph":"M","pid":1,"name":"process_name","args":{"name":"cluster"}}"#,

@@ -2,6 +2,7 @@
 
 SOURCE = r"""
 #include <arpa/inet.h>
+#include <fcntl.h>
 #include <netdb.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,6 +21,10 @@ static void serve(struct sockaddr_in address) {
   for (int line = 0; line < lines; line++) {
     printf("recovered entry %d of the write-ahead log, which is in good order\n", line);
     if (line == lines / 2 && is("corrupt")) puts("data is corrupt");
+  }
+  if (getenv("DISK") && !is("no disk")) {
+    int file = open("log", O_RDWR | O_CREAT, 0600);
+    if (write(file, "x", 1) == 1 && pread(file, &lines, 1, 0) < 0) puts("cannot read");
   }
   puts("ready to serve");
   fflush(stdout);

@@ -228,6 +228,15 @@ def only_errors_after_a_restart(language, draw):
     return Damage(good, {**good, "parameters": {"breaksAtRestart": True}}, ["hunt"])
 
 
+@among("binary")
+def idle_disk_fault(language, draw):
+    kind, assumed = draw.choice([("full", "full-disk"), ("unreadable", "read-errors")])
+    good = with_logs(language) | {"assumes": {"storage": ["process-crash", assumed]}}
+    good["roles"]["server"]["environment"] = {"DISK": "1"}
+    good["stores"] = {"files": {"faults": [{"kind": kind, "until": "500 ms"}]}}
+    return Damage(good, in_mode(good, "server", "no disk"), ["run", "replay", "hunt"])
+
+
 WAYS = [
     mute_server,
     dead_attacker,
@@ -245,4 +254,5 @@ WAYS = [
     stage_after_the_end,
     no_failover,
     only_errors_after_a_restart,
+    idle_disk_fault,
 ]

@@ -56,3 +56,11 @@ class OracleTests(BinaryTest):
 
     def test_threads_signals_and_descriptors(self):
         self.compare(HERE / "random_processes.py", str(count(200, quick=20)), least=1000)
+
+    def test_each_call_of_the_table(self):
+        self.compare(HERE / "random_calls.py", str(count(200, quick=20)), least=1000)
+        arguments = ["-B", str(HERE / "random_calls.py"), "10"]
+        self.scenario({"args": arguments, "exitCodes": [0]}, duration="10 min")
+        trace = self.nocturne(0, "replay", "--trace=calls", f"--real={HERE}", binary=PYTHON)
+        table = (HERE / "calls.txt").read_text().split()[1::2]
+        self.assertEqual(set(table) - set(re.findall(r"\] (\w+)\(", trace)), set())

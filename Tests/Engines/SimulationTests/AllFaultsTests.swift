@@ -98,7 +98,10 @@ struct AllFaultsTests {
       #expect(zip(again.nodes, first.nodes).allSatisfy { $0 == $1 }, "seed \(seed)")
       #expect(again.entries.count == 200)
     }
-    for kind in FaultKind.allCases { #expect(effective[kind.name, default: 0] > 0, "\(kind.name)") }
+    // These nodes have no files.
+    for kind in FaultKind.allCases where ![.fullDisk, .readError].contains(kind) {
+      #expect(effective[kind.name, default: 0] > 0, "\(kind.name)")
+    }
   }
 
   private func check(_ outcome: Outcome<ToyNode>, _ seed: UInt64) {
@@ -120,7 +123,7 @@ struct AllFaultsTests {
 
   @Test("Removing a kind of fault changes the run only if that kind was effective")
   func less() {
-    for kind in StoreFault.Kind.allCases {
+    for kind in StoreFault.Kind.allCases where !kind.needsFiles {
       var changed = 0
       for (seed, whole) in zip(Self.seeds, Self.firstRuns) where TestScale.isFull || changed == 0 {
         let less = Self.run(seed) { $0.faults.stores.removeAll { $0.kind == kind } }

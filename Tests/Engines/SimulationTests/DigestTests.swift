@@ -98,7 +98,8 @@ struct DigestTests {
     #expect(first.record.traceDigest != other.record.traceDigest)
     #expect(first.record.shapeDigest != other.record.shapeDigest)
     #expect(first.record.events > 4_096, "the run is long enough for a mark")
-    for kind in FaultKind.allCases where ![.twin, .falseFailure, .hold, .lostAck].contains(kind) {
+    let absent: [FaultKind] = [.twin, .falseFailure, .hold, .lostAck, .fullDisk, .readError]
+    for kind in FaultKind.allCases where !absent.contains(kind) {
       #expect(Self.reference.fault(kind).effective > 0, "\(kind.name) happened")
     }
   }

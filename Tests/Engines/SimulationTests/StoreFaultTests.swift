@@ -196,7 +196,7 @@ struct StoreFaultTests {
 
   @Test(
     "A fault of another store, node or time, or with probability 0, changes nothing",
-    arguments: StoreFault.Kind.allCases)
+    arguments: StoreFault.Kind.allCases.filter { !$0.needsFiles })
   func elsewhere(kind: StoreFault.Kind) {
     let crashed = { (faults: [StoreFault]) in Self.crashed(faults).record.traceDigest }
     let plain = crashed([])

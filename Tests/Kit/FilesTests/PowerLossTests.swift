@@ -14,11 +14,15 @@ private enum Bare: System {
 /// One life of a process, with the log of all its lives.
 private struct Life: ~Copyable {
   var context: Context<Bare>
-  var volume = Volume(
-    store: StoreID(0), crashKinds: CrashKinds(hasProcessCrashes: false, hasPowerLoss: true))
+  var volume: Volume
   var log: [FileChange]
 
-  init(after log: [FileChange] = [], _ choices: ChoiceSource = .randomPerNode(seed: 0, nodes: 1)) {
+  init(
+    after log: [FileChange] = [], on rules: FileSystemRules = .ext4,
+    _ choices: ChoiceSource = .randomPerNode(seed: 0, nodes: 1)
+  ) {
+    let crashKinds = CrashKinds(hasProcessCrashes: false, hasPowerLoss: true)
+    volume = Volume(store: StoreID(0), crashKinds: crashKinds, rules)
     let cryptographer = CryptoProvider(mode: .ideal, seed: 0)
     context = Context(cryptographer: cryptographer, costs: CostModel(), choices: choices)
     context.beginExploring()
@@ -41,13 +45,15 @@ private struct Life: ~Copyable {
 }
 
 /// The contents of the file `data` that a search finds after a power loss.
-private func search(_ log: [FileChange]) -> (found: Set<[UInt8]?>, count: Int, isCut: Bool) {
+private func search(_ log: [FileChange], on rules: FileSystemRules = .ext4) -> (
+  found: Set<[UInt8]?>, count: Int, isCut: Bool
+) {
   var found = Set<[UInt8]?>()
   var count = 0
   var isCut = false
   var open = [[Int]()]
   while let answers = open.popLast() {
-    var life = Life(after: log, .scripted(answers: answers, alternatives: []))
+    var life = Life(after: log, on: rules, .scripted(answers: answers, alternatives: []))
     if let options = life.context.alternatives.dropFirst(answers.count).first {
       open += (0..<options).map { answers + [$0] }
     } else {
@@ -118,34 +124,87 @@ struct PowerLossTests {
     }
   }
 
-  @Test("A replaced file is safe only with a sync of the file and of its folder")
-  func replacement() {
+  @Test(
+    "A replaced file needs a sync of its folder, and under POSIX also one of its own",
+    arguments: FileSystemRules.allCases)
+  func replacement(rules: FileSystemRules) {
     func outcomes(syncsFile: Bool, then path: String) -> Set<[UInt8]?> {
       var life = Life()
       life.perform(.open("other", [.create]), .close(3), create, .write(3, [1]), .sync(3))
+      life.perform(.open(".", [.read]), .sync(4), .close(4))
       life.perform(.open("new", [.write, .create]), .write(4, [2]))
       if syncsFile { life.perform(.sync(4)) }
       life.perform(.rename("new", to: "data"), .open(path, [.read]), .sync(5))
-      return search(life.log).found
+      return search(life.log, on: rules).found
     }
     #expect(outcomes(syncsFile: true, then: ".") == [[2]])
     #expect(outcomes(syncsFile: true, then: "other") == [[1], [2]])
     #expect(outcomes(syncsFile: true, then: "/tmp") == [[1], [2]])
-    #expect(outcomes(syncsFile: false, then: ".") == [[], [0], [2]])
+    #expect(outcomes(syncsFile: false, then: ".") == (rules == .ext4 ? [[2]] : [[], [0], [2]]))
+  }
+
+  @Test("A rename to a new name does not save the file's data")
+  func newName() {
+    var life = Life()
+    life.perform(.open("new", [.write, .create]), .write(3, [2]), .rename("new", to: "data"))
+    life.perform(.open(".", [.read]), .sync(4))
+    #expect(search(life.log).found == [[], [0], [2]])
+  }
+
+  @Test("Under POSIX, a sync of a new file does not save its name")
+  func unsyncedFolder() throws {
+    var life = Life()
+    life.perform(create, .write(3, [1]))
+    try life.volume.setPermissions(at: "data", to: 0o644, &life.context)
+    life.perform(.sync(3))
+    #expect(search(life.log).found == [[1]])
+    #expect(search(life.log, on: .posix).found == [[1], nil])
+  }
+
+  @Test("The space of a file follows what a power loss keeps of it", arguments: 0..<UInt64(10))
+  func space(seed: UInt64) {
+    var life = Life()
+    life.perform(create, .write(3, [UInt8](repeating: 1, count: 5_000)), .sync(3))
+    let taken = life.perform(.space)
+    life.perform(.truncate(3, length: 0))
+    var next = Life(after: life.log, .randomPerNode(seed: seed, nodes: 1))
+    let (space, data) = (next.perform(.space), next.data())
+    #expect((space == taken) == (data?.count == 5_000))
+  }
+
+  @Test("A write with the flag 'sync' saves only its own bytes")
+  func synchronousWrite() {
+    var life = Life()
+    life.perform(create, .truncate(3, length: 513), .sync(3), .write(3, [1], at: 512))
+    life.perform(.open("data", [.write, .sync]), .write(4, [2]))
+    let found = search(life.log).found.map { [$0?.first, $0?.last] }
+    #expect(Set(found) == [[2, 0], [2, 1]])
   }
 
   @Test("After a failed sync, only a new write makes the data durable")
   func failedSync() {
     var life = Life()
     life.perform(create, .write(3, [1]))
-    life.context.drawWriteOutcomes { _, _ in .failed }
+    life.context.drawOutcomes { _, _, access in access == .write ? .failed : .stored }
     let failed = life.perform(.sync(3))
-    life.context.drawWriteOutcomes { _, _ in .stored }
+    life.context.drawOutcomes { _, _, _ in .stored }
     life.perform(.sync(3))
     let retried = search(life.log).found
     life.perform(.write(3, [1], at: 0), .sync(3))
     let rewritten = search(life.log).found
     #expect(failed == nil && retried == [[0], [1]] && rewritten == [[1]])
+  }
+
+  @Test("A failed sync reaches each descriptor that was open, once")
+  func failedSyncOfAnother() {
+    var life = Life()
+    life.perform(create, .open("data", [.read]), .write(3, [1]))
+    life.context.drawOutcomes { _, _, access in access == .write ? .failed : .stored }
+    life.perform(.sync(3))
+    life.context.drawOutcomes { _, _, _ in .stored }
+    life.perform(.open("data", [.read]))
+    let results = [3, 4, 4, 5].map { life.perform(.sync($0)) }
+    #expect(results == [.done, nil, .done, .done])
   }
 
   @Test(
@@ -161,7 +220,7 @@ struct PowerLossTests {
       let first = Int(random.randomBelow(3))
       let part = first..<first + 1 + Int(random.randomBelow(2))
       let fails = random.randomBelow(3) == 0
-      life.context.drawWriteOutcomes { _, _ in fails ? .failed : .stored }
+      life.context.drawOutcomes { _, _, access in fails && access == .write ? .failed : .stored }
       life.perform(.syncPart(3, part.lowerBound * 512..<part.upperBound * 512))
       for sector in part where sector < 3 { isDurable[sector] = isDurable[sector] ?? !fails }
     }

@@ -19,7 +19,7 @@ final class FakeSpace: AddressSpace {
   func unmap(_ range: Range<Int>) {}
   func protect(_ range: Range<Int>, as protection: Int) {}
   func move(_ old: Range<Int>, to new: Range<Int>) {}
-  func discard(_ range: Range<Int>) {}
+  func discard(_ range: Range<Int>, evenIfShared: Bool) {}
   func usedPages(in range: Range<Int>) -> [Int] { [] }
   func run(_ context: ThreadContext, isOneStep: Bool, isInterrupted: () -> Bool) -> Stop { .hangs }
   func saveVectors() {}
@@ -92,7 +92,7 @@ extension Kernel {
 
   func mapPage() -> Int {
     call(
-      .mmap, 0, Layout.pageSize, Protection.read | Protection.write,
-      MapFlag.private | MapFlag.anonymous) ?? 0
+      .mmap, 0, Layout.pageSize, PROT_READ | PROT_WRITE,
+      MAP_PRIVATE | MAP_ANONYMOUS) ?? 0
   }
 }

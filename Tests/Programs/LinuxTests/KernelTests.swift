@@ -28,7 +28,7 @@ import Testing
     let kernel = try FakeMachine().makeKernel()
     let page = kernel.mapPage()
     kernel.call(.pipe, page)
-    kernel.call(.clone, CloneFlag.thread | CloneFlag.sharesMemory)
+    kernel.call(.clone, CLONE_THREAD | CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_SIGHAND)
     #expect(kernel.call(.read, 3, page, 100) == nil)
     kernel.current = kernel.threads[1]
     #expect(kernel.call(.write, 4, page, 7) == 7)
@@ -53,7 +53,7 @@ import Testing
       switch random.randomBelow(3) {
       case 0:
         #expect(
-          kernel.call(.mmap, place + [MapFlag.private | MapFlag.anonymous | MapFlag.fixed])
+          kernel.call(.mmap, place + [MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED])
             == place[0])
       case 1:
         #expect(kernel.call(.munmap, place) == 0)
@@ -87,7 +87,7 @@ import Testing
       let path = (0...random.randomBelow(6)).map { _ in "/" + names[Int(random.randomBelow(16))] }
         .joined()
       kernel.current.attempt = Attempt(nil)
-      _ = try? kernel.open(path, in: PathFlag.currentFolder, flags: OpenFlag.readOnly)
+      _ = try? kernel.open(kernel.locate(path, in: AT_FDCWD), flags: O_RDONLY)
     }
     #expect(machine.touched.count > 10)
     for path in machine.touched {

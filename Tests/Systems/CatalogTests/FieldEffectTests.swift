@@ -25,7 +25,7 @@ struct FieldEffectTests {
   /// No shipped system has these fields. The adapters' tests show their effect.
   private static let ofChildren = [
     "spares", "roles", "disks", "loaded", "date", "operator", "pauses.0.task",
-    "triggers.0.task",
+    "triggers.0.task", "stores.wal.writeDelay", "stores.wal.size",
   ]
 
   /// Each probe has prerequisite settings, and values to try. `wal` is the key in every map.

@@ -77,7 +77,7 @@ final class FailureTests {
     var report = RunReport(input, SeedRange(seed, seed), [item])
     try recordings.explain(&report, includesExpected: true)
     let plain = try input.run(input.cases[0], seed: seed, captured: 1..<1_001).captured
-    #expect(recordings.trace(of: item, seed: seed, isWhole: false, keepsValues: false) == plain)
+    #expect(recordings.trace(of: item, seed: seed, isWhole: false, form: nil) == plain)
   }
 
   @Test("A hunt prints its verdict before it shrinks")

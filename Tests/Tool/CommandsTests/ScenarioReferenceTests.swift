@@ -64,6 +64,7 @@ struct ScenarioReferenceTests {
     var schema = try #require(Systems.all.schemas[named: "signed-vote"])
     schema.name = "my-store"
     schema.hasConnections = true
+    schema.addFiles()
     schema.implements += [.spares, .tasks, .roles]
     schema.emittedFacts += ["elected", "ready"]
     schema.operatorRequests = [

@@ -170,7 +170,8 @@ private struct Harms {
       case .torn: add(.tornWrite)
       // Any crash may keep a write that was not yet acknowledged.
       case .lostAck: break
-      case .ackBeforeDurable, .truncateTail, .rollback, .bitRot: add(.lostData)
+      // The system has no files, so nothing allows their faults.
+      case .ackBeforeDurable, .truncateTail, .rollback, .bitRot, .full, .unreadable: add(.lostData)
       }
     }
   }

@@ -186,9 +186,9 @@ def _read_link(path: Path) -> None:
 
 
 def _disk_status(path: Path | int) -> os.statvfs_result:
-    """A disk of 8 GiB that is never full."""
     _require(path)
-    return os.statvfs_result((4096, 4096, *[2 << 20] * 6, 0, 255))
+    blocks, free = _files()._call("statfs")
+    return os.statvfs_result((4096, 4096, blocks, free, free, *[2 << 20] * 3, 0, 255))
 
 
 def keep_to_plain_calls(shutil: ModuleType, tempfile: ModuleType) -> None:

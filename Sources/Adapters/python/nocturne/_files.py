@@ -321,7 +321,15 @@ class Files:
         data = bytes(memoryview(buffer))
         for start in range(0, len(data) or 1, _CHUNK):
             place = [_integer(each + start) for each in offset]
-            self._on(call, descriptor, data[start : start + _CHUNK].hex(), *place)
+            part = data[start : start + _CHUNK]
+            try:
+                count = self._on(call, descriptor, part.hex(), *place)
+            except OSError as error:
+                if start == 0 or error.errno != errno.ENOSPC:
+                    raise
+                return start
+            if count and count < len(part):  # The disk is full.
+                return start + int(count)
         return len(data)
 
     def _seek(self, descriptor: int, distance: int, whence: int) -> int:

@@ -62,7 +62,9 @@ class Kernel(Surroundings):
         # The monotonic time for which the timer is set.
         self.wake: int | None = None
         self.earliest_wake = 0
-        self.is_writing = self.is_exiting = False
+        self.is_exiting = False
+        # The changes of files for which calls wait.
+        self.unwritten: set[int] = set()
         # The time that all readings of the clock have taken, and the text of the latest `lacks`.
         self.busy, self.lacked = 0, ""
 
@@ -145,7 +147,7 @@ class Kernel(Surroundings):
         if kind == "timer":
             self.wake = None
         elif kind == "written":
-            self.is_writing = False
+            self.unwritten.discard(given["of"])
         elif kind == "sockets":
             self.network.take(given["news"])
         elif kind == "sigterm":
@@ -166,15 +168,14 @@ class Kernel(Surroundings):
                 return {"error": errno.errorcode[error.errno or errno.EIO], "tickets": 0}
         if not self.server.system.has_files:
             _refuse(f"a real file ({call[0]} {call[1]}); pass files=True to serve")
-        while self.is_writing:  # A job of the executor has the disk.
-            self.wait()
         with _without_finalizers():
             answer = self.server.call_files(call, len(self.node._effects or ()))
-        self.is_writing = answer.get("waits", False)
+        if "until" in answer:
+            self.unwritten.add(answer["until"])
         # In other calls, a buffered file may hold a lock.
         can_pause = call[0] == "fsync" and self.loop.can_pause_job()
         wait: Callable[[], None] = self.loop.turn_beside_job if can_pause else self.wait
-        while self.is_writing:
+        while answer.get("until") in self.unwritten:
             wait()
         return {**answer, "tickets": 0}
 

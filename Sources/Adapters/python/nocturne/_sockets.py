@@ -29,6 +29,7 @@ _OPTIONS = {
     for name in [
         *("SO_REUSEADDR", "SO_REUSEPORT", "SO_KEEPALIVE", "SO_LINGER"),
         *("SO_SNDBUF", "SO_RCVBUF", "TCP_KEEPIDLE", "TCP_KEEPINTVL", "TCP_KEEPCNT"),
+        "TCP_USER_TIMEOUT",
     ]
 }
 
@@ -87,7 +88,7 @@ class Network:
     def take(self, news: list[Any]) -> None:
         for descriptor, events, room, data in news:
             if own := self.sockets.get(descriptor):
-                own._events, own._room = events, room
+                own._events, own._room = events & (EVENT_READ | EVENT_WRITE), room
                 own._unread += bytes.fromhex(data)
 
     def events(self, descriptor: int) -> int:

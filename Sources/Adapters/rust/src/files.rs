@@ -103,6 +103,8 @@ fn error_kind(errno: &str) -> ErrorKind {
         "EINVAL" => ErrorKind::InvalidInput,
         "EPERM" => ErrorKind::PermissionDenied,
         "EAGAIN" => ErrorKind::WouldBlock,
+        // Older releases of Rust have no name for this kind.
+        "ENOSPC" => io::Error::from_raw_os_error(28).kind(),
         _ => ErrorKind::Other,
     }
 }
@@ -139,7 +141,9 @@ impl Write for File<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let digits = bytes.iter().take(MAX_CHUNK).flat_map(|byte| [byte >> 4, byte & 15]);
         let hex: String = digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect();
-        self.ctx.call(json!(["write", self.descriptor, hex])).map(|()| hex.len() / 2)
+        // A full disk takes only a part.
+        let count: Option<usize> = self.ctx.call(json!(["write", self.descriptor, hex]))?;
+        Ok(count.unwrap_or(hex.len() / 2))
     }
 
     fn flush(&mut self) -> io::Result<()> {

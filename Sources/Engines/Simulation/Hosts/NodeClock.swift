@@ -52,6 +52,12 @@ struct NodeClock {
     return (shown, elapsed)
   }
 
+  /// The value of `elapsed` at which the clock will next jump; nil if it never does.
+  func nextStep(after now: UInt64) -> Ticks? {
+    let skew = rateInterval(at: now).skew
+    return intervals.first { $0.start > now && $0.skew != skew }.map { Ticks($0.localStart) }
+  }
+
   /// Returns the true time at which `delay` has elapsed on this clock. Clock jumps are ignored.
   mutating func deadline(after delay: UInt64, at now: UInt64) -> UInt64 {
     let (target, overflow) = elapsedLocalTime(at: now).addingReportingOverflow(delay)

@@ -53,6 +53,8 @@ extension SimulatedNodes {
     if simulator.hasClocks {
       let (wall, elapsed) = simulator.localTime(of: host)
       context.setClocks(wall: wall, elapsed: elapsed)
+      context.expectClockStep(
+        at: simulator.clocks[Int(identity.index)]?.nextStep(after: simulator.now))
     }
   }
 
@@ -176,7 +178,7 @@ extension SimulatedNodes {
       case .write(let record, let store, let ticket):
         simulator.scratch.reset()
         if simulator.encodesMessages { record.encode(into: &simulator.scratch) }
-        simulator.beginStoreWrite(record, host, store, ticket)
+        simulator.beginStoreWrite(record, isCached: S.isCached(record), host, store, ticket)
       case .deleteRecords(let ticket, let store): simulator.deleteRecords(ticket, host, store)
       case .observe(let fact, let change):
         pass(fact, change, host, due: due, step: step, simulator)

@@ -64,6 +64,7 @@ final class SimulatedNodes<N: Node> {
       cryptographer: cryptographer, costs: plan.costs,
       choices: .randomPerNode(seed: plan.seed, nodes: members.count))
     context.collectsMetrics = true
+    context.takeSizesOfStores { [profile = plan.stores] in profile($0, $1).size }
     monitors.beginRun(nodeCount: members.count, byzantine: faults.byzantine)
     for sender in faults.byzantine {
       let role = members[Int(sender.index)].group
@@ -165,8 +166,8 @@ extension SimulatedNodes: NodeRunner {
   }
 
   func connectStoreFaults(of simulator: Simulator) {
-    context.drawWriteOutcomes { [unowned simulator] node, store in
-      simulator.drawWriteOutcome(of: store, at: node)
+    context.drawOutcomes { [unowned simulator] node, store, access in
+      simulator.drawOutcome(of: access, to: store, at: node)
     }
   }
 

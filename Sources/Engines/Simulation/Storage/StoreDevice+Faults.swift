@@ -7,7 +7,15 @@ struct StoreFaultSource {
   let fault: StoreFault
   var stream: RandomStream
 
-  var failsWrites: Bool { fault.kind == .unavailable || fault.kind == .falseFailure }
+  /// The call on a file that it fails; nil if it acts on the records.
+  var failedAccess: StoreAccess? {
+    switch fault.kind {
+    case .unavailable, .falseFailure: .write
+    case .full: .allocation
+    case .unreadable: .read
+    case .delay, .ackBeforeDurable, .lostAck, .torn, .truncateTail, .rollback, .bitRot: nil
+    }
+  }
 
   /// Decides at random whether the fault affects this write or crash, and counts it if so.
   mutating func shouldInject(at now: UInt64, _ tally: inout RunCounters) -> Bool {
@@ -43,12 +51,14 @@ extension StoreDevice {
     _ write: consuming Write, at now: UInt64, _ tally: inout RunCounters
   ) -> UInt64 {
     var write = write
-    var time = Ticks(now) + Ticks(profile.delay.draw(from: &stream))
+    var time = write.isCached ? .zero : Ticks(now) + Ticks(profile.delay.draw(from: &stream))
     var isFailing = false
     var isEarly = false
     var rot: UInt64?
     for index in faultSources.indices where !faultSources[index].fault.kind.isTriggeredByCrash {
-      if failsAtOnce, faultSources[index].failsWrites { continue }
+      if let access = faultSources[index].failedAccess, failsAtOnce || access != .write { continue }
+      // A slow disk does not slow down its cache.
+      if write.isCached, faultSources[index].fault.kind != .bitRot { continue }
       guard faultSources[index].shouldInject(at: now, &tally) else { continue }
       let later = time + faultSources[index].fault.by
       switch faultSources[index].fault.kind {
@@ -64,7 +74,7 @@ extension StoreDevice {
         isEarly = true
         time = later
       case .bitRot: rot = faultSources[index].stream.next()
-      case .lostAck, .torn, .truncateTail, .rollback: break
+      case .lostAck, .torn, .truncateTail, .rollback, .full, .unreadable: break
       }
     }
     lastDurable = max(time.microseconds, lastDurable)
@@ -79,21 +89,22 @@ extension StoreDevice {
       }
       if isEarly { write.durableAt = min(max(1, lastDurable), Write.failing - 1) }
     }
+    if write.isCached { return beginCachedWrite(write, at: now) }
     lastAcknowledged = isEarly && !isFailing ? max(now, lastAcknowledged) : lastDurable
     if isEarly, lastAcknowledged < lastDurable { tally[.ackBeforeDurable].injected += 1 }
-    bytes += UInt64(write.length)
-    pending.append(write)
-    return lastAcknowledged
+    return enqueue(write, dueAt: lastAcknowledged)
   }
 
-  /// Draws the outcome of a write before it begins.
-  mutating func drawOutcome(at now: UInt64, _ tally: inout RunCounters) -> WriteOutcome {
-    for index in faultSources.indices where faultSources[index].failsWrites {
+  /// Draws the outcome of a call on a file before it begins.
+  mutating func drawOutcome(of access: StoreAccess, at now: UInt64, _ tally: inout RunCounters)
+    -> WriteOutcome
+  {
+    for index in faultSources.indices where faultSources[index].failedAccess == access {
       guard faultSources[index].shouldInject(at: now, &tally) else { continue }
       let kind = faultSources[index].fault.kind
       tally[kind.faultKind].injected += 1
       tally[kind.faultKind].effective += 1
-      return kind == .unavailable ? .failed : .seemsToFail
+      return kind == .falseFailure ? .seemsToFail : .failed
     }
     return .stored
   }
@@ -167,7 +178,9 @@ extension StoreDevice {
         unfinished = []
       case .truncateTail: truncateLogTail(to: Ticks(now) - fault.by, &tally)
       case .rollback: rollBack(to: Ticks(now) - fault.by, &tally)
-      case .lostAck, .delay, .unavailable, .falseFailure, .ackBeforeDurable, .bitRot: break
+      case .lostAck, .delay, .unavailable, .falseFailure, .ackBeforeDurable, .bitRot, .full,
+        .unreadable:
+        break
       }
     }
     tally[.ackBeforeDurable].effective += UInt64(max(0, cached.count - left))

@@ -11,6 +11,10 @@ struct StoreDevice {
     /// The encoded size in bytes. Like `fingerprint`, it is 0 if the run does not encode records.
     var length: UInt32
     var fingerprint: UInt64
+    /// Whether it only changes a page cache. It then overtakes the writes that wait for the disk.
+    var isCached = false
+    /// The time of its acknowledgement, in microseconds.
+    var dueAt: UInt64 = 0
     /// The time at which the write becomes durable, in microseconds. For a pending write, 0 means
     /// on acknowledgement, and ``failing`` means never.
     var durableAt: UInt64 = 0
@@ -25,11 +29,13 @@ struct StoreDevice {
   var stream: RandomStream
   /// The time at which the latest write becomes durable, in microseconds. Writes complete in order.
   var lastDurable: UInt64 = 0
+  /// The same for the latest write that is cached. No later write overtakes it.
+  var lastCached: UInt64 = 0
   /// The acknowledged records, oldest first.
   var durable: ContiguousArray<Write> = []
   /// The highest ticket up to which the node has deleted records.
   var deletedUpTo: WriteTicket?
-  /// The writes in flight, oldest first.
+  /// The writes in flight, in the order of their acknowledgements.
   var pending: ContiguousArray<Write> = []
   var head = 0
   var busyTime = SerialWriteTimer()
@@ -49,11 +55,27 @@ struct StoreDevice {
   ///
   /// - Returns: The time at which the write is durable, in microseconds.
   mutating func beginWrite(_ write: consuming Write, at now: UInt64) -> UInt64 {
-    bytes += UInt64(write.length)
-    pending.append(write)
+    if write.isCached { return beginCachedWrite(write, at: now) }
     lastDurable = max(
       (Ticks(now) + Ticks(profile.delay.draw(from: &stream))).microseconds, lastDurable)
-    return lastDurable
+    return enqueue(write, dueAt: lastDurable)
+  }
+
+  mutating func beginCachedWrite(_ write: consuming Write, at now: UInt64) -> UInt64 {
+    lastCached = max(
+      (Ticks(now) + Ticks(profile.writeDelay.draw(from: &stream))).microseconds, lastCached)
+    return enqueue(write, dueAt: lastCached)
+  }
+
+  /// Returns the time of the write's acknowledgement.
+  mutating func enqueue(_ write: consuming Write, dueAt time: UInt64) -> UInt64 {
+    let due = max(time, lastCached)
+    write.dueAt = due
+    bytes += UInt64(write.length)
+    var index = pending.count
+    while write.isCached, index > head, pending[index - 1].dueAt > due { index -= 1 }
+    if index == pending.count { pending.append(write) } else { pending.insert(write, at: index) }
+    return due
   }
 
   /// Completes the oldest pending write, and returns its ticket, whether it succeeded, and whether
@@ -112,5 +134,6 @@ struct StoreDevice {
     pending.removeAll()
     head = 0
     lastDurable = 0
+    lastCached = 0
   }
 }

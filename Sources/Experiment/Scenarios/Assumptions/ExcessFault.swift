@@ -94,6 +94,8 @@ extension Scenario {
     case .torn: .init("torn writes", .storage, if: !faultModel.storage.contains(.powerLoss))
     case .unavailable, .falseFailure:
       .init("I/O errors", .storage, if: !faultModel.storage.contains(.ioErrors))
+    case .full: .init("full disks", .storage, if: !faultModel.storage.contains(.fullDisk))
+    case .unreadable: .init("read errors", .storage, if: !faultModel.storage.contains(.readErrors))
     // A store that loses data counts as a Byzantine node.
     case .lostAck, .ackBeforeDurable, .truncateTail, .rollback, .bitRot: nil
     }

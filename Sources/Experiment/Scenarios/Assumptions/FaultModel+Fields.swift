@@ -41,8 +41,10 @@ extension FaultModel {
         .described(declared)
       )
       .about("The faults that stores and files must survive.")
+      Field("fileSystem", \.fileSystem, .enumKeyword("file system"), .described(declared))
+        .about("What a power loss leaves of the names of files. `posix` promises less than `ext4`.")
     } check: { model, section in
-      if model.storage.allSatisfy({ $0 == .ioErrors }) {
+      if !model.storage.contains(where: \.isCrash) {
         section.report(
           .missingValue, at: \.storage, "'storage' has no kind of crash",
           hint: "add 'process-crash'; if no node restarts, write 'replicas: {recovers: false}'")

@@ -37,6 +37,24 @@ public struct FaultModel: Hashable, Sendable {
     case powerLoss = "power-loss"
     /// A write can fail, and may be stored all the same.
     case ioErrors = "io-errors"
+    /// The disk of a node's files can have no free space for a while.
+    case fullDisk = "full-disk"
+    /// A read of a node's files can fail.
+    case readErrors = "read-errors"
+
+    /// Those that a system must survive unless it says otherwise.
+    static let usual: [Self] = [.processCrash, .powerLoss, .ioErrors]
+
+    var isCrash: Bool { self == .processCrash || self == .powerLoss }
+  }
+
+  /// The rules by which the names of files reach the disk.
+  public enum FileSystem: String, CaseIterable, Sendable {
+    /// Changes of names survive in their order. A sync of a file saves its name, and a file that
+    /// replaces another keeps its data.
+    case ext4
+    /// Only a sync of a folder saves its names, and no change waits for another.
+    case posix
   }
 
   /// A number of nodes.
@@ -99,7 +117,8 @@ public struct FaultModel: Hashable, Sendable {
   /// The further roles by their plural names. One that is not listed has the default ``Role``.
   /// A scenario can add its roles of servers, which ``replicas`` then does not count.
   public var others: [Named<Role>] = []
-  public var storage = StorageFault.allCases
+  public var storage = StorageFault.usual
+  public var fileSystem = FileSystem.ext4
   private var hasCommittee = false
 
   /// Up to f of 3f + 1 replicas behave arbitrarily, as in PBFT.

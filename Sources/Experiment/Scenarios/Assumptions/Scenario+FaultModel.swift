@@ -118,8 +118,12 @@ extension Scenario {
       default: "clocks within \(durationText(model.clockError))"
       }
     let names = zip(
-      FaultModel.StorageFault.allCases, ["process crash", "power loss", "I/O errors"])
-    let storage = names.map { model.storage.contains($0) ? $1 : "no " + $1 }.joined(separator: ", ")
+      FaultModel.StorageFault.allCases,
+      ["process crash", "power loss", "I/O errors", "a full disk", "read errors"]
+    ).filter { fault, _ in (FaultModel.StorageFault.usual + model.storage).contains(fault) }
+    let storage =
+      names.map { model.storage.contains($0) ? $1 : "no " + $1 }.joined(separator: ", ")
+      + (model.fileSystem == .posix ? ", a file system with only the rules of POSIX" : "")
     let bound = sizeModel.sizeBound
     let size = bound == sizeModel.defaultResilience ? [] : ["n ≥ \(bound.text)"]
     let parts =

@@ -162,7 +162,7 @@ extension Scenario {
       case .store:
         [
           .storeDelay, .storeUnavailable, .ackBeforeDurable, .torn, .truncateTail, .rollback,
-          .bitRot, .falseFailure,
+          .bitRot, .falseFailure, .fullDisk, .readError,
         ]
       case .clock: [.clock]
       case .request: []

@@ -1,3 +1,5 @@
+import NocturneMachine
+
 extension SystemSchema {
   /// The name of the store that holds a node's files.
   package static let fileStore = "files"
@@ -18,12 +20,24 @@ extension SystemSchema {
   }
 }
 
+extension Scenario {
+  /// The store of the nodes' files; nil if they have none.
+  package var fileStore: StoreID? {
+    stores.firstIndex { $0.name == SystemSchema.fileStore }.map { StoreID(UInt8($0)) }
+  }
+
+  /// Whether the nodes have files, and those must survive this fault.
+  package func filesMustSurvive(_ fault: FaultModel.StorageFault) -> Bool {
+    fileStore != nil && faultModel.storage.contains(fault)
+  }
+}
+
 extension FaultModel {
   /// Applies `parameters.powerLoss`.
   mutating func applyPowerLoss(in parameters: Parameters) {
     guard case .word(let word) = parameters[SystemSchema.powerLoss], let isOn = Bool(word) else {
       return
     }
-    storage = [.processCrash] + (isOn ? [.powerLoss] : []) + storage.filter { $0 == .ioErrors }
+    storage = [.processCrash] + (isOn ? [.powerLoss] : []) + storage.filter { !$0.isCrash }
   }
 }

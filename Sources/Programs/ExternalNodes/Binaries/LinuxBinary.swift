@@ -10,6 +10,8 @@ package struct LinuxBinary: Sendable {
   package static let kernelWord: String = "--linux-kernel"
   /// The start of the log line with which a kernel names a loop that makes no system call.
   package static let busyLoopPrefix: String = "busy loop in "
+  /// The start of the log line with which a kernel gives up, because its host lacks something.
+  package static let shortagePrefix: String = "the real machine has run out of "
   /// The line that asks a kernel for its program's waiting tasks.
   package static let tasksRequest: String = #"{"tasks":true}"#
   /// The timer that every adapter of programs declares.

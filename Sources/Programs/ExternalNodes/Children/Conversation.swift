@@ -15,7 +15,7 @@ final class Conversation {
   enum Key: String, CaseIterable {
     case seq, `do`, state, choose, panic, result, operation
     case readClock, undescribed, abstraction, file, after, sockets, refused, exit
-    case loaded, read, spins, logged, survives
+    case loaded, read, spins, logged, survives, calls
   }
 
   /// The last line of a step. Its values point into `line`.
@@ -36,6 +36,7 @@ final class Conversation {
     /// Only the kernel of a binary has these; see ``BinaryWatch``.
     var loaded: JSON?
     var spins: JSON?
+    var calls: JSON?
     /// A hash of what a binary has logged, so that the digest and a second process cover that.
     var logged: JSON?
     /// Whether the panic is that of a binary's child or thread, so that the node goes on.
@@ -244,7 +245,8 @@ final class Conversation {
       panic: panic, result: field[.result], operation: field[.operation],
       abstraction: field[.abstraction], readsClock: field[.readClock]?.boolean ?? true,
       exitCode: field[.exit]?.intValue, loaded: field[.loaded], spins: field[.spins],
-      logged: field[.logged], survivesPanic: field[.survives]?.boolean == true)
+      calls: field[.calls], logged: field[.logged], survivesPanic: field[.survives]?.boolean == true
+    )
   }
 
   private func exchange(_ input: [UInt8], isTaped: Bool) -> [UInt8]? {

@@ -21,8 +21,15 @@ struct RunAttempt {
     if session.hasOnlyByzantinePanics, scenario.makesUpMessages {
       return "a Byzantine node has panicked, so its attack is incomplete: \(panic)"
     }
-    guard let node = session.busyWaitingNode else { return nil }
     let details: [String] = conversation.failure?.details ?? []
+    let shortages = details.flatMap {
+      $0.split(separator: LinuxBinary.shortagePrefix, omittingEmptySubsequences: false).dropFirst()
+    }
+    if let thing = shortages.last, !session.binaryNodes.isEmpty {
+      return LinuxBinary.shortagePrefix + thing.prefix { !$0.isNewline }
+        + "; look at its 'ulimit -a'"
+    }
+    guard let node = session.busyWaitingNode else { return nil }
     if session.binaryNodes.contains(node) {
       let places = details.flatMap { $0.split(separator: LinuxBinary.busyLoopPrefix).dropFirst() }
       return BinaryWatch.busyLoop(of: scenario.name(of: node), in: places.last.map(String.init))

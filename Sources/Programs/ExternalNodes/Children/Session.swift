@@ -37,6 +37,8 @@ final class Session: @unchecked Sendable {
   /// Called once, as soon as the child has failed.
   private let onFailure: @Sendable (ChildFailure) -> Void
   private let describes: Bool
+  /// Whether the kernels of binaries report each system call.
+  let tracesCalls: Bool
   private let lock = Mutex(())
   private let conversation: Conversation
   private let isSearch: Bool
@@ -90,12 +92,14 @@ final class Session: @unchecked Sendable {
   /// - Parameter describes: Whether a run asks for the nodes' states, to print them.
   init(
     _ conversation: Conversation, _ scenario: Scenario, isSearch: Bool, adversary: NodeSet = [],
-    seed: UInt64? = nil, describes: Bool = false, declared: ExternalSystem,
-    checksSpec: Bool = false, onFailure: @escaping @Sendable (ChildFailure) -> Void = { _ in }
+    seed: UInt64? = nil, describes: Bool = false, tracesCalls: Bool = false,
+    declared: ExternalSystem, checksSpec: Bool = false,
+    onFailure: @escaping @Sendable (ChildFailure) -> Void = { _ in }
   ) {
     self.conversation = conversation
     self.seed = seed
     self.onFailure = onFailure
+    self.tracesCalls = tracesCalls
     // A program must get the same lines whether or not somebody watches.
     self.describes = describes && !Hello.current.isProgram
     hasReliableLinks = scenario.faultModel.links == .reliable
@@ -280,6 +284,9 @@ final class Session: @unchecked Sendable {
       log += "\n\(TraceEntry.processPrefix)exited with code \(code)\n".utf8
     }
     if context.logLines != nil {
+      for call in reply.calls?.parts ?? [] {
+        context.log(TraceEntry.callPrefix + (call.stringValue ?? ""))
+      }
       for line in LogText.shownLines(of: log) { context.log(String(decoding: line, as: UTF8.self)) }
     }
     for line in log.split(separator: 0x0A) {

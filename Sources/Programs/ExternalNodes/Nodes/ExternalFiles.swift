@@ -11,6 +11,12 @@ extension External: SystemWithFiles {
     guard record.label == Hello.current.fileStore.index else { return nil }
     return try? FileChange(canonicalBytes: record.body.json.hexadecimalBytes())
   }
+
+  /// The record of a sync is short, so a long one needs no decoding.
+  static func isCached(_ record: Record) -> Bool {
+    record.label == Hello.current.fileStore.index
+      && (record.body.bytes.count > 128 || change(in: record)?.isCached == true)
+  }
 }
 
 /// The files of a child's node during one step.
@@ -20,22 +26,22 @@ struct ExternalFiles {
 
   /// Nil if the system has no files.
   var volume: Volume?
+  /// Those of step functions. A program has ``pending``.
   private(set) var changes: [Change] = []
-  /// The indices of those that are a binary's stores to a mapping, for which nothing waits.
-  private(set) var mappedChanges: [Int] = []
+  private(set) var pending: PendingChanges?
   private let isBinary: Bool
-  /// For a program, whether earlier changes are still being written. Else nil.
-  private let isWriting: Bool?
   /// See ``OperatingSystem/hasHadIOError``.
   private(set) var hasHadIOError: Bool
   /// Whether the program has looked for the address of a host.
   private(set) var hasReadHosts: Bool = false
 
   /// - Parameter system: Nil unless the node is a program.
-  init(_ volume: consuming Volume?, system: OperatingSystem? = nil, isBinary: Bool = false) {
-    self.isBinary = isBinary
+  /// - Parameter now: For a binary, the time in nanoseconds since 1970. Other files have no times.
+  init(_ volume: consuming Volume?, system: OperatingSystem? = nil, now: Int? = nil) {
+    isBinary = now != nil
     self.volume = volume
-    isWriting = system?.isWriting
+    self.volume?.now = now
+    pending = system?.files
     hasHadIOError = system?.hasHadIOError ?? false
   }
 
@@ -43,7 +49,6 @@ struct ExternalFiles {
   mutating func answer(_ json: JSON, after: Int, _ context: inout Context<External>)
     throws(WireError) -> [UInt8]
   {
-    let call = try FileCall(json)
     guard after >= changes.last?.after ?? 0 else {
       throw json.error("\"after\" must not decrease during a step")
     }
@@ -52,44 +57,29 @@ struct ExternalFiles {
         "the system has no files",
         hint: "declare them in the program of '--node': \"files\":true in its hello")
     }
-    if case .open("/etc/hosts", _) = call { hasReadHosts = true }
+    defer { volume = files }
+    let parts = json.parts
+    if parts.count > 2, parts[1].isString("/etc/hosts") { hasReadHosts = true }
     var line: [UInt8] = []
-    let isStore: Bool = if case .writeMapped = call { isBinary } else { false }
-    do throws(FileFailure) {
-      let result: FileResult =
-        try isStore ? files.performWithoutFaults(call, &context) : files.perform(call, &context)
-      line.add("{\"result\":", Payload(trusting: result.json))
+    do {
+      let own: JSON? = isBinary ? try files.performForKernel(json, &context) : nil
+      let result = try own.map { Array($0.bytes) } ?? files.perform(FileCall(json), &context).json
+      line.add("{\"result\":", Payload(trusting: result))
+    } catch let failure as FileFailure {
+      line.add("{\"error\":", name: failure.rawValue)
+      if failure == .inputOutput { hasHadIOError = true }
     } catch {
-      line.add("{\"error\":", name: error.rawValue)
-      if error == .inputOutput { hasHadIOError = true }
+      throw error as? WireError ?? json.error("\(error)")
     }
     let new = files.takeChanges()
-    volume = files
-    if isStore {
-      mappedChanges += changes.count..<changes.count + new.count
-    }
-    changes += new.map { ($0, after) }
-    line.add(",\"tickets\":", isWriting == nil ? new.count : 0)
-    if let isWriting, isWriting || changes.count > mappedChanges.count {
-      line.add(",\"waits\":true")
+    if pending == nil { changes += new.map { ($0, after) } }
+    line.add(",\"tickets\":", pending == nil ? new.count : 0)
+    if let number = pending?.add(new, isAwaited: parts.first?.isString("store") != true) {
+      line.add(",\"waits\":true,\"until\":", number)
     }
     if isBinary, hasHadIOError { line.add(",\"followsIOError\":true") }
     line.add("}")
     return line
-  }
-}
-
-extension Volume {
-  /// A store to a mapping cannot fail. Only its sync can.
-  fileprivate mutating func performWithoutFaults(
-    _ call: FileCall, _ context: inout Context<External>
-  )
-    throws(FileFailure) -> FileResult
-  {
-    var scratch: Context<External> = ExternalReplica.scratchContext(for: context.me)
-    scratch.logLines = context.logLines
-    defer { context.logLines = scratch.logLines }
-    return try perform(call, &scratch)
   }
 }
 

@@ -73,7 +73,8 @@ struct ExternalReplica: Node {
     }
     addClockAndTicket(to: &fields, context)
     if session.abstracts { fields.add(",\"abstract\":true") }
-    var files = ExternalFiles(volume.take(), system: system, isBinary: isBinary)
+    let now = isBinary ? session.date.nanoseconds(after: context.unreadClock) : nil
+    var files = ExternalFiles(volume.take(), system: system, now: now)
     var moved = handle
     var next = self
     next.state = nil
@@ -89,7 +90,9 @@ struct ExternalReplica: Node {
       switch call {
       case .file(let json, let after): return try files.answer(json, after: after, &context)
       case .sockets(let json):
-        if let line = try next.system?.sockets.answer(json) { return line }
+        if let line = try next.system?.sockets.answer(json, at: context.monotonicNow) {
+          return line
+        }
         throw json.error("only a program has sockets")
       }
     } body: { reply, context throws(WireError) in
@@ -99,7 +102,7 @@ struct ExternalReplica: Node {
         context.log(TraceEntry.processPrefix + "its machine lacks \(lack)")
       }
       next.lastLack = lacks.last ?? next.lastLack
-      try next.take(reply, files.changes, surviving: files.mappedChanges, &context)
+      try next.take(reply, files.changes, &context)
     }
     if !lacks.isEmpty { session.note(lacks: lacks) }
     // A client with a wrong host name never gets as far as `connect`.
@@ -109,6 +112,8 @@ struct ExternalReplica: Node {
     next.handle = moved
     next.volume = files.volume
     next.system?.hasHadIOError = files.hasHadIOError
+    if let pending = files.pending { next.system?.files = pending }
+    next.system?.files.write(&context)
     self = next
     if hasExited { endProcess(&context) }
   }
@@ -160,20 +165,23 @@ struct ExternalReplica: Node {
     let isProgram = session.hello.isProgram
     let image = role?.image ?? []
     let wasPowerLoss = isProgram ? system == nil : nil
-    let log: [FileChange] = log(of: durable)
+    let stored = durable.compactMap(S.change)
+    let log: [FileChange] = log(after: stored)
     volume?.mount(log, on: image, afterPowerLoss: wasPowerLoss, &context)
     if isProgram, let seed = session.drawSeed(&context) {
-      system = system ?? OperatingSystem(sockets: session.makeSockets(for: node, seed: seed))
+      let sockets = session.makeSockets(for: node, seed: seed)
+      system = system ?? OperatingSystem(sockets: sockets, bootingAt: context.unreadMonotonicClock)
       let changes = volume?.takeChanges() ?? []
-      system?.write(changes, &context)
+      system?.files.add(recovery: changes, after: stored)
+      system?.files.write(&context)
     } else {
       volume?.writeChanges(through: &barrier, &context)
     }
   }
 
   /// The changes of files that a restart finds.
-  private func log(of durable: [S.Record]) -> [FileChange] {
-    durable.compactMap(S.change) + (system?.unstoredChanges ?? [])
+  private func log(after stored: [FileChange]) -> [FileChange] {
+    stored + (system?.files.changes(after: stored) ?? [])
   }
 
   private func launch(with durable: [S.Record], _ context: inout Context<S>) -> WireInput? {
@@ -187,7 +195,8 @@ struct ExternalReplica: Node {
         me: context.me, configuration: session.configuration,
         mayPause: session.pausedAtStart.contains(context.me),
         neighbours: session.neighbours.dropFirst(Int(context.me.index)).first, durable: durable,
-        seed: session.drawSeed(&context), role: role, date: session.date))
+        seed: session.drawSeed(&context), role: role, date: session.date,
+        bootedAt: isBinary ? system?.clockLag : nil, tracesCalls: isBinary && session.tracesCalls))
   }
 
   /// The files that the node's program sees, or saw before its crash; nil if they are too large.
@@ -195,7 +204,9 @@ struct ExternalReplica: Node {
     var volume = volume
     if !isRunning, volume?.store != Volume.noStore {
       var scratch = Self.scratchContext(for: node)
-      volume?.mount(log(of: durable), on: role?.image ?? [], afterPowerLoss: false, &scratch)
+      volume?.mount(
+        log(after: durable.compactMap(S.change)), on: role?.image ?? [], afterPowerLoss: false,
+        &scratch)
     }
     let folder = role?.host ?? "replica\(node.index)"
     return volume?.allFiles(maxBytes: 1 << 30)?.map { (folder + $0.path, $0.bytes) }
@@ -211,11 +222,9 @@ struct ExternalReplica: Node {
   }
 
   private mutating func take(
-    _ reply: Conversation.Reply, _ changes: [ExternalFiles.Change], surviving: [Int],
+    _ reply: Conversation.Reply, _ changes: [ExternalFiles.Change],
     _ context: inout Context<External>
-  )
-    throws(WireError)
-  {
+  ) throws(WireError) {
     if reply.readsClock { _ = context.now }
     state = (reply.state ?? reply.undescribed).map(Payload.init)
     if var panic = reply.panic?.report {
@@ -233,16 +242,13 @@ struct ExternalReplica: Node {
         // The panic must not wait, and the node releases nothing any more.
         hasPanicked = true
         barrier = WriteBarrier()
-        system?.write(
-          surviving.map { changes[$0].change }, surviving: Array(surviving.indices), &context)
         return
       }
     }
     let effects = try reply.require(reply.effects, "do")
     if var own = system.take() {
       defer { system = own }
-      try session.reader.perform(effects, &own.sockets, &context)
-      return own.write(changes.map(\.change), surviving: surviving, &context)
+      return try session.reader.perform(effects, &own.sockets, &context)
     }
     try session.reader.perform(effects, changes, &barrier, &context)
     guard session.abstracts else { return }
@@ -286,9 +292,14 @@ struct ExternalReplica: Node {
 
   /// This does not count as a reading of the clock. The reply says whether the node has read it.
   private func addClockAndTicket(to line: inout [UInt8], _ context: borrowing Context<External>) {
+    let lag = system?.clockLag ?? .zero
+    let monotonic = context.unreadMonotonicClock - lag
     line.add(",\"now\":", min(context.unreadClock.microseconds, JSON.maxInteger))
-    if let monotonic = context.unreadMonotonicClock {
+    if monotonic != context.unreadClock + .monotonicOrigin {
       line.add(",\"monotonic\":", min(monotonic.microseconds, JSON.maxInteger))
+    }
+    if isBinary, let step = context.nextClockStep {
+      line.add(",\"step\":", min((step - lag).microseconds, JSON.maxInteger))
     }
     line.add(",\"ticket\":", context.nextTicketNumber)
   }

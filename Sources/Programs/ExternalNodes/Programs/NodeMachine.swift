@@ -1,5 +1,13 @@
 import NocturneKit
 
+extension CalendarTime {
+  /// The Unix time in nanoseconds, when a clock that has begun at this date shows a time.
+  func nanoseconds(after time: Ticks) -> Int {
+    let microseconds: Int = Int(unixSeconds) * 1_000_000 + Int(min(time.microseconds, 1 << 60))
+    return min(microseconds, .max / 1_000) * 1_000
+  }
+}
+
 /// The machine of one node. Every adapter answers from it, so that none asks the real one.
 struct NodeMachine {
   static let zone = "UTC"

@@ -93,7 +93,7 @@ struct NodeRole: Sendable {
           hint: "give each file its own path, such as /etc/server.conf")
       }
     }
-    self.image = image.changes
+    self.image = image.log
     patterns = try role.value.facts.map { entry throws(Mistake) in
       try Self.pattern(entry, at: "\(path).facts.\(entry.name)", among: hello.facts)
     }

@@ -59,6 +59,12 @@ struct Packet {
       size: UInt32((kind == .datagram ? 28 : 40) + bytes.count))
   }
 
+  /// The result of `recv` for a datagram: its bytes and its sender.
+  func json(withDestination: Bool) -> JSON {
+    let addresses = [route?.source, withDestination ? route?.destination : nil].compactMap(\.self)
+    return JSON(list: [Payload(hexadecimal: bytes).json] + addresses.map(\.json))
+  }
+
   /// The port and the start of the bytes, for traces.
   var summary: String {
     let port = route.map { ["port \($0.destination.port)"] } ?? []

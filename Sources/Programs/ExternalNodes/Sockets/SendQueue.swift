@@ -12,6 +12,8 @@ struct SendQueue {
   /// Linux's shortest and longest timeout.
   private static let minTimeout = Ticks.milliseconds(200)
   private static let maxTimeout = Ticks.seconds(120)
+  /// The timeout before any round trip has been measured.
+  private static let firstTimeout = Ticks.seconds(1)
 
   private var unsent: ArraySlice<UInt8> = []
   /// The segments in flight, in order. One without a time must be sent.
@@ -23,9 +25,9 @@ struct SendQueue {
   private var hasSentClose = false
   private(set) var round = 0
   /// The timeouts since the last progress.
-  private var backoff = 0
+  private(set) var backoff = 0
   /// In microseconds.
-  private var roundTrip: (mean: UInt64, deviation: UInt64)?
+  private(set) var roundTrip: (mean: UInt64, deviation: UInt64)?
 
   init(handshake: Packet) { flying = [(handshake, nil)] }
 
@@ -33,8 +35,8 @@ struct SendQueue {
   var isFinished: Bool { hasSentClose && flying.isEmpty }
 
   var timeout: Ticks {
-    let (mean, deviation) = roundTrip ?? (0, 0)
-    let first = Ticks(mean) + max(Ticks(deviation) * 4, Self.minTimeout)
+    let measured = roundTrip.map { Ticks($0.mean) + max(Ticks($0.deviation) * 4, Self.minTimeout) }
+    let first = measured ?? Self.firstTimeout
     return min(first * (1 << UInt64(min(backoff, 10))), Self.maxTimeout)
   }
 

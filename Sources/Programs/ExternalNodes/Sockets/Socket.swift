@@ -22,7 +22,13 @@ struct Socket {
   var stream: StreamEnd?
   /// The names of the streams that wait for `accept`; nil unless the socket listens.
   var backlog: [Int]?
-  var datagrams: ArraySlice<(sender: Endpoint, bytes: [UInt8])> = []
+  var datagrams: ArraySlice<Packet> = []
+  /// The ICMP errors that wait for a socket with `IP_RECVERR`.
+  var errors: ArraySlice<Packet> = []
+  /// Whether a datagram, an error or a connection has come since the last news.
+  var hasArrival = false
+  /// The address that the program has bound, to which a UDP socket returns when it disconnects.
+  var bound = Endpoint()
   /// The next call reports this, once.
   var error: SocketError?
   /// Whether the socket may have changed in this step.
@@ -66,18 +72,44 @@ struct Socket {
         $0.isBroken || $0.outgoing.isShutDown && ($0.incoming.hasEnded || hasStoppedReading)
       }
       ?? (!isDatagram && backlog == nil)
-    return (error == nil ? 0 : 0x8) | (isOver ? 0x10 : 0)
+    return (error == nil && errors.isEmpty ? 0 : 0x8) | (isOver ? 0x10 : 0)
+  }
+
+  /// The addresses, Linux's number of the state, and the figures of a stream in microseconds.
+  var status: JSON {
+    let sent = stream?.outgoing
+    let numbers = [
+      ("state", state), ("unacknowledged", max((sent?.byteCount ?? 0) - (state == 2 ? 1 : 0), 0)),
+      ("backoff", sent?.backoff ?? 0), ("timeout", Int(sent?.timeout.microseconds ?? 0)),
+      ("roundTrip", Int(sent?.roundTrip?.mean ?? 0)),
+      ("deviation", Int(sent?.roundTrip?.deviation ?? 0)),
+    ]
+    let addresses = [("local", local.json), ("peer", (peer ?? Endpoint()).json)]
+    return JSON(object: addresses + numbers.map { ($0, JSON($1)) })
+  }
+
+  /// 1 is established, 2 has sent its SYN, 4 and 5 have closed their side, 8 has seen the other
+  /// side close, and 9 both. 7 is closed, and 10 listens.
+  private var state: Int {
+    guard let stream, !stream.isOver else {
+      return backlog != nil ? 10 : isDatagram && peer != nil ? 1 : 7
+    }
+    if stream.isOpening { return 2 }
+    guard stream.outgoing.isShutDown else { return stream.incoming.hasEnded ? 8 : 1 }
+    return stream.incoming.hasEnded ? 9 : stream.outgoing.isFinished ? 5 : 4
   }
 
   /// Returns the state for the adapter, if it has changed or if `always`.
-  mutating func takeNews(always: Bool) -> SocketNews? {
+  mutating func takeNews(always: Bool, on me: NodeID) -> SocketNews? {
     let now = readiness
-    guard let number, always || now != reported || stream?.incoming.newBytes.isEmpty == false else {
-      return nil
-    }
+    let hasNews = always || hasArrival || stream?.incoming.newBytes.isEmpty == false
+    guard let number, hasNews || now != reported else { return nil }
     reported = now
+    defer { hasArrival = false }
+    // Without room, each write is a call with an answer, and loopback delivers during that.
     return SocketNews(
-      socket: number, canRead: now.canRead, canWrite: now.canWrite, room: now.hasRoom ? room : 0,
+      socket: number, canRead: now.canRead, canWrite: now.canWrite, hasArrival: hasArrival,
+      troubles: troubles, room: now.hasRoom && stream?.peer != me ? room : 0,
       bytes: stream?.incoming.takeNewBytes() ?? [])
   }
 
@@ -154,6 +186,9 @@ struct SocketNews {
   let socket: Int
   let canRead: Bool
   let canWrite: Bool
+  let hasArrival: Bool
+  /// See ``Socket/troubles``.
+  let troubles: Int
   /// The bytes that a stream will surely take.
   let room: Int
   /// The bytes of a stream that have arrived since the last news.

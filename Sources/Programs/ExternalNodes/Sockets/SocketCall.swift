@@ -12,6 +12,12 @@ enum SocketCall {
   case receive
   case shutDown(reading: Bool, writing: Bool), close
   case localAddress, peerAddress, takeError, poll
+  /// The next error of a socket with `IP_RECVERR`.
+  case receiveError
+  /// Ends the association of a UDP socket.
+  case disconnect
+  /// The state that `TCP_INFO` and `/proc/net` show.
+  case status
   case setOption(SocketOptions.Name, Int)
 
   private static let forms = CallForms(
@@ -22,7 +28,7 @@ enum SocketCall {
       ["send", "socket", "bytes", "address?"], ["consume", "socket", "count"], ["recv", "socket"],
       ["shutdown", "socket", "direction"], ["close", "socket"], ["getsockname", "socket"],
       ["getpeername", "socket"], ["error", "socket"], ["setsockopt", "socket", "option", "value"],
-      ["poll", "socket"],
+      ["poll", "socket"], ["recverr", "socket"], ["disconnect", "socket"], ["status", "socket"],
     ])
 
   /// Returns a call, and the program's number for its socket.
@@ -52,6 +58,9 @@ enum SocketCall {
     case "getsockname": call = .localAddress
     case "getpeername": call = .peerAddress
     case "poll": call = .poll
+    case "recverr": call = .receiveError
+    case "disconnect": call = .disconnect
+    case "status": call = .status
     case "error": call = .takeError
     default:
       let names = SocketOptions.Name.allCases
@@ -94,6 +103,10 @@ struct SocketOptions {
     case linger = "SO_LINGER"
     case sendBuffer = "SO_SNDBUF"
     case receiveBuffer = "SO_RCVBUF"
+    case userTimeout = "TCP_USER_TIMEOUT"
+    case handshakeRetries = "TCP_SYNCNT"
+    case receiveErrors = "IP_RECVERR"
+    case packetInfo = "IP_PKTINFO"
   }
 
   /// Linux lets its buffers grow to a few MiB.
@@ -104,7 +117,12 @@ struct SocketOptions {
   var keepsAlive = false
   var resetsAtClose = false
   var idleTime = Ticks.seconds(7_200)
-  var probes: (seconds: UInt64, count: UInt64) = (75, 9)
+  var probeInterval = Ticks.seconds(75)
+  var probeCount: UInt64 = 9
+  var userTimeout: Ticks?
+  var handshakeRetries: UInt64 = 6
+  var queuesErrors = false
+  var namesDestination = false
   var sendBuffer = bufferSizes.upperBound
   var receiveBuffer = bufferSizes.upperBound
 
@@ -116,11 +134,15 @@ struct SocketOptions {
     case .reusePort: reusesPort = value != 0
     case .keepAlive: keepsAlive = value != 0
     case .keepIdle: idleTime = .seconds(UInt64(max(value, 1)))
-    case .keepInterval: probes.seconds = UInt64(min(max(value, 1), 32_767))
-    case .keepCount: probes.count = UInt64(min(max(value, 1), 127))
+    case .keepInterval: probeInterval = .seconds(UInt64(min(max(value, 1), 32_767)))
+    case .keepCount: probeCount = UInt64(min(max(value, 1), 127))
     case .linger: resetsAtClose = value == 0
     case .sendBuffer: sendBuffer = size
     case .receiveBuffer: receiveBuffer = size
+    case .userTimeout: userTimeout = value == 0 ? nil : .milliseconds(UInt64(value))
+    case .handshakeRetries: handshakeRetries = UInt64(value)
+    case .receiveErrors: queuesErrors = value != 0
+    case .packetInfo: namesDestination = value != 0
     }
   }
 }

@@ -4,6 +4,8 @@ import NocturneKit
 struct SocketTable {
   private static let freePorts: ClosedRange<UInt16> = 32_768...60_999
   private static let maxDatagramBytes = 65_507
+  /// An ICMP error has at most so many bytes of its datagram.
+  private static let maxQuotedBytes = 520
 
   private let me: NodeID
   /// The number of nodes that have an address.
@@ -31,7 +33,7 @@ struct SocketTable {
   /// Returns what has changed for the program, and in any case the state of `socket`.
   mutating func takeNews(with socket: Int? = nil) -> [SocketNews] {
     sockets.indices.filter { sockets[$0].isTouched }.compactMap {
-      sockets[$0].takeNews(always: sockets[$0].number == socket)
+      sockets[$0].takeNews(always: sockets[$0].number == socket, on: me)
     }
   }
 
@@ -54,12 +56,36 @@ struct SocketTable {
     outbox = []
     var gone: [Int] = []
     for index in sockets.indices where sockets[index].isTouched {
+      for (segment, receiver) in takeSegments(of: index, at: context.monotonicNow) {
+        context.send(segment.message, to: receiver)
+      }
       let options = sockets[index].options
-      sockets[index].stream?.flush(options, &random, &context)
+      sockets[index].stream?.setTimer(options, &context)
       sockets[index].isTouched = false
       if sockets[index].isGone { gone.append(index) }
     }
     for index in gone.reversed() { sockets.remove(at: index) }
+  }
+
+  /// Passes the packets between this machine's own sockets, as Linux does during a call.
+  mutating func deliverLocally(at now: Ticks) {
+    while true {
+      var packets = outbox.filter { $0.receiver == me }
+      outbox.removeAll { $0.receiver == me }
+      for index in sockets.indices where sockets[index].isTouched {
+        if sockets[index].stream?.peer == me { packets += takeSegments(of: index, at: now) }
+      }
+      if packets.isEmpty { return }
+      for (packet, _) in packets { receive(packet, from: me, at: now) }
+    }
+  }
+
+  private mutating func takeSegments(of index: Int, at now: Ticks)
+    -> [(packet: Packet, receiver: NodeID)]
+  {
+    guard let peer = sockets[index].stream?.peer else { return [] }
+    let options = sockets[index].options
+    return (sockets[index].stream?.takeSegments(options, at: now, &random) ?? []).map { ($0, peer) }
   }
 
   /// Closes all sockets, because their process has ended.
@@ -101,7 +127,12 @@ struct SocketTable {
     }
     switch call {
     case .open: throw .badSocket
-    case .bind(let endpoint): try bind(index, to: endpoint)
+    case .bind(let endpoint):
+      try bind(index, to: endpoint)
+      sockets[index].bound = endpoint
+    case .disconnect:
+      sockets[index].peer = nil
+      sockets[index].local = sockets[index].bound
     case .listen: try listen(index)
     case .connect(let endpoint): try connect(index, to: endpoint)
     case .accept(let new): return try accept(index, as: new)?.json
@@ -112,8 +143,13 @@ struct SocketTable {
     case .consume(let count): sockets[index].stream?.incoming.consume(count)
     case .receive where sockets[index].isDatagram:
       try sockets[index].reportError()
-      guard let (sender, bytes) = sockets[index].datagrams.popFirst() else { throw .wouldBlock }
-      return JSON(list: [Payload(hexadecimal: bytes).json, sender.json])
+      guard let datagram = sockets[index].datagrams.popFirst() else { throw .wouldBlock }
+      return datagram.json(withDestination: sockets[index].options.namesDestination)
+    case .receiveError:
+      guard let packet = sockets[index].errors.popFirst() else { throw .wouldBlock }
+      sockets[index].error = sockets[index].errors.isEmpty ? nil : .refused
+      return packet.json(withDestination: false)
+    case .status: return sockets[index].status
     case .receive: try sockets[index].readEnd()
     case .shutDown(let reading, _) where sockets[index].backlog != nil:
       if reading { stopListening(index) }
@@ -259,12 +295,20 @@ struct SocketTable {
       new.receive(packet, at: now)
       sockets.append(new)
     case (.datagram, let index?):
-      sockets[index].datagrams.append((source, packet.bytes))
+      sockets[index].datagrams.append(packet)
+      sockets[index].hasArrival = true
       noteCall(from: sender)
     case (.datagram, nil):
-      outbox.append((Packet(kind: .unreachable, route: (destination, source)), sender))
+      let quote = Array(packet.bytes.prefix(Self.maxQuotedBytes))
+      outbox.append(
+        (Packet(kind: .unreachable, route: (destination, source), bytes: quote), sender))
+    case (.unreachable, let index?) where sockets[index].options.queuesErrors:
+      sockets[index].error = .refused
+      sockets[index].errors.append(packet)
+      sockets[index].hasArrival = true
     case (.unreachable, let index?) where sockets[index].peer != nil:
       sockets[index].error = .refused
+      sockets[index].hasArrival = true
     default: break
     }
   }
@@ -311,6 +355,7 @@ struct SocketTable {
       return sockets[index].close()
     }
     sockets[owner].backlog?.append(stream.name)
+    sockets[owner].hasArrival = true
   }
 
   private mutating func reset(_ segment: Packet, of sender: NodeID) {

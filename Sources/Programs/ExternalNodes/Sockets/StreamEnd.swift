@@ -19,6 +19,9 @@ struct StreamEnd {
   private var owed: Packet?
   /// The first timeout whose probe has no answer yet.
   private var unanswered: (round: Int, time: Ticks)?
+  /// The first timeout since the other end last took bytes.
+  private var stalledSince: Ticks?
+  private var keepAlive = KeepAlive()
   /// Whether the timer already runs for the oldest segment in flight.
   private var isTiming = false
 
@@ -51,9 +54,11 @@ struct StreamEnd {
     }
     guard remote != 0 || [.open, .accept].contains(segment.kind) else { return nil }
     remote = segment.from
+    keepAlive.noteSegment(at: now)
     if outgoing.acknowledge(segment, at: now) {
       isTiming = false
       unanswered = nil
+      stalledSince = nil
     }
     if segment.echo >= unanswered?.round ?? 0 { unanswered = nil }
     incoming.add(segment)
@@ -65,16 +70,36 @@ struct StreamEnd {
   mutating func handleTimer(at now: Ticks, _ options: SocketOptions, canTimeOut: Bool)
     -> SocketError?
   {
-    let ofProbes = options.probes.seconds * options.probes.count
-    let limit = Ticks.seconds(isOpening ? 127 : outgoing.byteCount == 0 ? ofProbes : 924)
-    if canTimeOut, let unanswered, now - unanswered.time >= limit {
+    let isIdle = outgoing.byteCount == 0
+    if canTimeOut, isIdle ? keepAlive.givesUp(at: now, options) : now >= end(options) {
       isBroken = true
       return .timedOut
     }
-    owed = outgoing.timeOut()
     isTiming = false
-    unanswered = unanswered ?? (outgoing.round, now)
+    if isIdle {
+      owed = Packet(kind: .data, offset: outgoing.acknowledged)
+      keepAlive.noteProbe(at: now)
+    } else {
+      owed = outgoing.timeOut()
+      unanswered = unanswered ?? (outgoing.round, now)
+      stalledSince = stalledSince ?? now
+    }
     return nil
+  }
+
+  /// The time from which a timeout ends a stream that has bytes to send.
+  private func end(_ options: SocketOptions) -> Ticks {
+    let (firstTimeout, stall) = (unanswered?.time ?? .never, stalledSince ?? .never)
+    guard isOpening else {
+      return options.userTimeout.map { stall + $0 } ?? firstTimeout + .seconds(924)
+    }
+    // The first timeout of a handshake comes after a second. Each further one doubles, up to 120 s.
+    let retries = (1...min(max(options.handshakeRetries, 1), 127)).map {
+      UInt64($0 < 7 ? 1 << $0 : 120)
+    }
+    let limit =
+      options.userTimeout.map { stall + max($0 - .seconds(1), .milliseconds(1)) } ?? .never
+    return min(firstTimeout + .seconds(retries.reduce(0, +)), limit)
   }
 
   mutating func abort() {
@@ -85,35 +110,37 @@ struct StreamEnd {
   /// The crash of a process has cancelled all timers.
   mutating func forgetTimer() { isTiming = false }
 
-  /// Sends what the step has left, and sets the timer.
-  mutating func flush(
-    _ options: SocketOptions, _ random: inout RandomStream, _ context: inout Context<External>
-  ) {
+  /// Returns the segments that are due.
+  mutating func takeSegments(_ options: SocketOptions, at now: Ticks, _ random: inout RandomStream)
+    -> [Packet]
+  {
     let isSilent = isBroken && owed?.kind != .reset
-    var segments = isSilent ? [] : outgoing.takeSegments(at: context.monotonicNow, &random)
+    var segments = isSilent ? [] : outgoing.takeSegments(at: now, &random)
     if owed == nil, !isBroken, incoming.hasMoreRoom(capacity: options.receiveBuffer) {
       owed = Packet(kind: .ack)
     }
     // Every segment acknowledges.
     if let last = owed.take(), last.kind != .ack || segments.isEmpty { segments.append(last) }
-    for var segment in segments {
-      segment.from = name
-      segment.to = remote
-      segment.round = outgoing.round
-      if segment.kind == .reset { segment.offset = outgoing.nextOffset }
-      incoming.report(in: &segment, capacity: options.receiveBuffer)
-      context.send(segment.message, to: peer)
+    for index in segments.indices {
+      segments[index].from = name
+      segments[index].to = remote
+      segments[index].round = outgoing.round
+      if segments[index].kind == .reset { segments[index].offset = outgoing.nextOffset }
+      incoming.report(in: &segments[index], capacity: options.receiveBuffer)
     }
-    setTimer(options, &context)
+    return segments
   }
 
-  private mutating func setTimer(_ options: SocketOptions, _ context: inout Context<External>) {
+  mutating func setTimer(_ options: SocketOptions, _ context: inout Context<External>) {
     let timer = External.Timer.node(label: UInt8(Hello.current.timers.count - 1), key: UInt64(name))
-    let isWaiting = !isBroken && (outgoing.byteCount > 0 || unanswered != nil)
+    let now = context.monotonicNow
+    let isWaiting = !isBroken && outgoing.byteCount > 0
     if isWaiting {
-      if !isTiming { context.setTimer(timer, after: outgoing.timeout) }
+      // Only `TCP_USER_TIMEOUT` cuts a timeout short.
+      let rest = options.userTimeout == nil || end(options) <= now ? .never : end(options) - now
+      if !isTiming { context.setTimer(timer, after: min(outgoing.timeout, rest)) }
     } else if options.keepsAlive, !isOver {
-      context.setTimer(timer, after: options.idleTime)
+      context.setTimer(timer, after: keepAlive.deadline(options) - now)
     } else {
       context.cancelTimer(timer)
     }

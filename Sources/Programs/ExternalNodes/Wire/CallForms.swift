@@ -13,6 +13,10 @@ struct CallForms {
     names = forms.map { $0[0] }
   }
 
+  func hasName(of json: JSON) -> Bool {
+    json.parts.first?.stringValue.map(names.contains) == true
+  }
+
   func read(_ json: JSON) throws(WireError) -> (form: [String], parts: [JSON]) {
     let parts = try json.list("a \(noun)")
     let form = forms[try (parts.first ?? json).word("the \(noun)", among: names)]

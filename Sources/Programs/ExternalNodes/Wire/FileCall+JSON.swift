@@ -14,7 +14,8 @@ extension FileCall {
       ["fstat", "descriptor"], ["listdir", "path"], ["mkdir", "path"], ["rmdir", "path"],
       ["unlink", "path"], ["rename", "old", "new"], ["link", "old", "new"],
       ["mwrite", "descriptor", "bytes", "offset"], ["msync", "descriptor", "start", "end"],
-      ["chdir", "path"], ["getcwd"],
+      ["mread", "descriptor", "count", "offset"], ["chdir", "path"], ["getcwd"],
+      ["fallocate", "descriptor", "start", "end"], ["statfs"],
     ])
 
   init(_ json: JSON) throws(WireError) {
@@ -32,11 +33,14 @@ extension FileCall {
     case "dup": self = try .duplicate(number(1))
     case "read": self = try .read(number(1), count: min(number(2), Self.maxReadBytes), at: offset)
     case "write": self = try .write(number(1), parts[2].hexadecimalBytes(), at: offset)
+    case "mread":
+      self = try .readMapped(number(1), count: min(number(2), Self.maxReadBytes), at: number(3))
     case "mwrite": self = try .writeMapped(number(1), parts[2].hexadecimalBytes(), at: number(3))
     case "lseek": self = try .seek(number(1), by: number(2), from: Self.option(parts[3]))
     case "ftruncate": self = try .truncate(number(1), length: number(2))
     case "fsync": self = try .sync(number(1))
     case "msync": self = try .syncPart(number(1), number(2)..<max(number(2), number(3)))
+    case "fallocate": self = try .allocate(number(1), number(2)..<max(number(2), number(3)))
     case "flock": self = try .lock(number(1), parts.dropFirst(2).first.map(Self.option))
     case "stat": self = try .status(path(1))
     case "fstat": self = try .statusOfOpen(number(1))
@@ -47,11 +51,12 @@ extension FileCall {
     case "rename": self = try .rename(path(1), to: path(2))
     case "chdir": self = try .changeFolder(path(1))
     case "getcwd": self = .currentFolder
+    case "statfs": self = .space
     default: self = try .link(path(1), as: path(2))
     }
   }
 
-  private static func option<Option: CaseIterable>(_ json: JSON) throws(WireError) -> Option {
+  static func option<Option: CaseIterable>(_ json: JSON) throws(WireError) -> Option {
     Array(Option.allCases)[try json.word("the option", among: Option.allCases.map { "\($0)" })]
   }
 }
@@ -63,6 +68,7 @@ extension FileResult {
     case .number(let number): Array("\(number)".utf8)
     case .bytes(let bytes): Payload(hexadecimal: bytes).bytes
     case .names(let names): Array(JSON(list: names.map { JSON($0) }).bytes)
+    case .space(let all, let free): Array("[\(all),\(free)]".utf8)
     case .status(let inode, let isFolder, let length, let links):
       Array(#"{"inode":\#(inode),"folder":\#(isFolder),"size":\#(length),"links":\#(links)}"#.utf8)
     }

@@ -12,9 +12,10 @@ extension SocketTable {
   }
 
   /// Performs a list of calls, and returns the line that answers the last one.
-  mutating func answer(_ list: JSON) throws(WireError) -> [UInt8] {
+  mutating func answer(_ list: JSON, at now: Ticks) throws(WireError) -> [UInt8] {
     let calls = try list.list("\"sockets\"")
     try performUnanswered(calls.dropLast())
+    if calls.count > 1 { deliverLocally(at: now) }
     let (call, socket) = try SocketCall.read(calls.last ?? list)
     var line: [UInt8] = []
     let foreign = foreignAddress(in: call, on: socket)
@@ -26,6 +27,7 @@ extension SocketTable {
     } catch {
       line.add("{\"error\":", name: error.rawValue)
     }
+    deliverLocally(at: now)
     if let foreign { line.add(",\"lacks\":", name: "a route to \(foreign)") }
     line.add(news: takeNews(with: socket))
     line.add("}")
@@ -38,7 +40,8 @@ extension [UInt8] {
     add(",\"news\":[")
     for (index, item) in news.enumerated() {
       add(index == 0 ? "[" : ",[", item.socket)
-      add(",", (item.canRead ? 1 : 0) + (item.canWrite ? 2 : 0))
+      let readiness = (item.canRead ? 1 : 0) + (item.canWrite ? 2 : 0)
+      add(",", readiness + (item.hasArrival ? 4 : 0) + item.troubles)
       add(",", item.room)
       add(",", Payload(hexadecimal: item.bytes))
       add("]")

@@ -13,6 +13,9 @@ enum WireInput {
     let seed: UInt64?
     let role: NodeRole?
     let date: CalendarTime
+    /// For a binary, a number that is new at each boot of its machine.
+    let bootedAt: Ticks?
+    let tracesCalls: Bool
   }
 
   case start(Start)
@@ -24,7 +27,9 @@ enum WireInput {
   case operatorRequest(OperatorRequest)
   case taskPause(TaskPause)
   case stored(WriteTicket), storeFailed(WriteTicket)
-  case written, sigterm
+  /// The value is the number of a change of files.
+  case written(Int)
+  case sigterm
   case sockets([SocketNews])
   case forge(seen: [External.Message]), resign(External.Message)
   case generate(name: String, number: UInt64)
@@ -60,7 +65,7 @@ enum WireInput {
       if let task = pause.task { line.add(",\"task\":", task) }
     case .stored(let ticket): line.add(",\"in\":\"stored\",\"of\":", ticket.number)
     case .storeFailed(let ticket): line.add(",\"in\":\"storeFailed\",\"of\":", ticket.number)
-    case .written: line.add(",\"in\":\"written\"")
+    case .written(let number): line.add(",\"in\":\"written\",\"of\":", number)
     case .sigterm: line.add(",\"in\":\"sigterm\"")
     case .sockets(let news):
       line.add(",\"in\":\"sockets\"")
@@ -132,6 +137,10 @@ extension [UInt8] {
     if let seed = start.seed { add(",\"seed\":", seed) }
     let machine = NodeMachine(date: start.date, node: start.me, role: start.role)
     add(",\"machine\":", Payload(machine.json))
+    if let boot = start.bootedAt {
+      add(",\"boot\":", Swift.min(boot.microseconds, JSON.maxInteger))
+    }
+    if start.tracesCalls { add(",\"calls\":true") }
     if let role = start.role { add(",\"role\":", Payload(role.json)) }
     if hello.isProgram {
       let variables = NodeMachine.environment(with: start.role?.variables ?? [])

@@ -42,14 +42,14 @@ extension [UInt8] {
 }
 
 extension Int {
-  /// The deadline of a wait that has none.
-  static var never: Int { .max }
-
   /// Whether any of these bits is set.
   package func has(_ bits: Int) -> Bool { self & bits != 0 }
 
   /// The lower half, with its sign.
   package var asInt32: Int { Int(Int32(truncatingIfNeeded: self)) }
+
+  /// The lower half, without a sign.
+  var asUInt32: Int { self & 0xFFFF_FFFF }
 
   /// A program's pointer or length. One that is too large stays invalid, but cannot overflow a sum.
   package var bounded: Int { self < 0 || self > Layout.limit ? Layout.limit : self }

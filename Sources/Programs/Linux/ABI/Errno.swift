@@ -1,8 +1,7 @@
 /// The error of a system call, with its number on Linux.
 package enum Errno: Int, Error, CaseIterable {
-  /// No error for the program: its thread waits, and the call starts again when that wakes.
-  case blocked = 0
-  case eperm, enoent, esrch, eintr, eio, enxio, e2big, enoexec, ebadf, echild
+  case eperm = 1
+  case enoent, esrch, eintr, eio, enxio, e2big, enoexec, ebadf, echild
   case eagain, enomem, eacces, efault, enotblk, ebusy, eexist, exdev, enodev, enotdir
   case eisdir, einval, enfile, emfile, enotty, etxtbsy, efbig, enospc, espipe, erofs
   case emlink, epipe, edom, erange, edeadlk, enametoolong, enolck, enosys, enotempty, eloop
@@ -11,10 +10,13 @@ package enum Errno: Int, Error, CaseIterable {
   case eopnotsupp, epfnosupport, eafnosupport, eaddrinuse, eaddrnotavail, enetdown, enetunreach
   case enetreset, econnaborted, econnreset, enobufs, eisconn, enotconn, eshutdown, etoomanyrefs
   case etimedout, econnrefused, ehostdown, ehostunreach, ealready, einprogress
+  case ecanceled = 125
+
+  /// The name in the manual, and on the wire.
+  var name: String { "\(self)".uppercased() }
 
   private static let byName: [String: Errno] = Dictionary(
-    uniqueKeysWithValues: allCases.map { ("\($0)".uppercased(), $0) })
+    uniqueKeysWithValues: allCases.map { ($0.name, $0) })
 
-  /// Takes a name of the wire protocol, such as `ENOENT`.
   init(name: String) { self = Self.byName[name] ?? .eio }
 }

@@ -55,7 +55,7 @@ package struct Call {
   /// Nil if Linux has no call with this number, or has got it only lately.
   package let kind: SystemCall?
   let number: Int
-  private let arguments: InlineArray<6, Int>
+  private var arguments: InlineArray<6, Int>
 
   package init(_ registers: Registers) {
     number = registers[.call].asInt32
@@ -66,10 +66,12 @@ package struct Call {
     ]
   }
 
-  /// An argument of 64 bits.
-  func long(_ index: Int) -> Int { arguments[index] }
-  /// An argument of 32 bits.
-  func int(_ index: Int) -> Int { arguments[index].asInt32 }
-  /// An address or a length.
-  subscript(index: Int) -> Int { arguments[index].bounded }
+  subscript(index: Int) -> Int { arguments[index] }
+
+  /// The same call, with the values that its function gets.
+  func decoded(as kinds: [ArgumentKind]) -> Call {
+    var call: Call = self
+    for index in kinds.indices { call.arguments[index] = kinds[index].decode(arguments[index]) }
+    return call
+  }
 }

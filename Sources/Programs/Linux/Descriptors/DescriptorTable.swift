@@ -6,7 +6,7 @@ struct DescriptorTable {
   }
 
   private(set) var entries: [Entry?] = []
-  var limit: Int = ResourceLimits.maxDescriptors
+  var limit: Int = ResourceLimits.usualDescriptors
   /// No descriptor below it is free.
   private var firstFree: Int = 0
 
@@ -20,13 +20,20 @@ struct DescriptorTable {
   mutating func add(_ file: OpenFile, closesOnExec: Bool = false, from first: Int = 0)
     throws(Errno) -> Int
   {
+    let descriptor: Int = try requireRoom(from: first)
+    entries += repeatElement(nil, count: max(descriptor + 1 - entries.count, 0))
+    entries[descriptor] = Entry(file: file, closesOnExec: closesOnExec)
+    file.retain()
+    return descriptor
+  }
+
+  /// Returns the descriptor that a new file would get.
+  @discardableResult
+  mutating func requireRoom(from first: Int = 0) throws(Errno) -> Int {
     while self[firstFree] != nil { firstFree += 1 }
     var descriptor: Int = max(first, firstFree)
     while self[descriptor] != nil { descriptor += 1 }
     guard descriptor < limit else { throw .emfile }
-    entries += repeatElement(nil, count: max(descriptor + 1 - entries.count, 0))
-    entries[descriptor] = Entry(file: file, closesOnExec: closesOnExec)
-    file.retain()
     return descriptor
   }
 
@@ -49,9 +56,16 @@ struct DescriptorTable {
 }
 
 extension Kernel {
-  func file(_ descriptor: Int) throws(Errno) -> OpenFile {
+  /// The file of a descriptor, even if that has only `O_PATH`.
+  func anyFile(_ descriptor: Int) throws(Errno) -> OpenFile {
     guard let entry = process.descriptors[descriptor] else { throw .ebadf }
     return entry.file
+  }
+
+  func file(_ descriptor: Int) throws(Errno) -> OpenFile {
+    let file: OpenFile = try anyFile(descriptor)
+    guard !file.flags.has(O_PATH) else { throw .ebadf }
+    return file
   }
 
   func file<Kind: OpenFile>(_ descriptor: Int, as _: Kind.Type, else error: Errno = .einval)
@@ -72,17 +86,17 @@ extension Kernel {
 
   /// Gives a new file a descriptor, or else closes it.
   func install(_ file: OpenFile, flags: Int) throws(Errno) -> Int {
-    file.retain()
-    defer { file.release() }
-    return try process.descriptors.add(file, closesOnExec: flags.has(OpenFlag.closeOnExec))
+    try file.whileRetained { () throws(Errno) in
+      try process.descriptors.add(file, closesOnExec: flags.has(O_CLOEXEC))
+    }
   }
 
   /// Gives two new files their descriptors, and stores those.
-  func install(pair: [OpenFile], flags: Int, at address: Int) throws(Errno) {
+  func install(pair: [OpenFile], flags: Int, at address: Int) throws(Errno) -> Int {
     try memory.store(Bytes(zeros: 8), at: address)
     let first: Int = try install(pair[0], flags: flags)
     do {
-      try memory.store(Bytes([first, install(pair[1], flags: flags)], size: 4), at: address)
+      return try memory.store(Bytes([first, install(pair[1], flags: flags)], size: 4), at: address)
     } catch {
       close(first, of: process)
       throw error
@@ -92,7 +106,7 @@ extension Kernel {
   func close(_ descriptor: Int, of owner: GuestProcess) {
     guard let file = owner.descriptors.remove(descriptor) else { return }
     // POSIX ends all locks of a process on a file when any of its descriptors closes.
-    if let file = file as? DiskFile { unlockAll(of: owner, on: file) }
+    if !file.flags.has(O_PATH) { unlockAll(of: owner, on: file) }
     file.release()
   }
 

@@ -1,6 +1,6 @@
 /// A file in `/dev`, or the program's standard output and error.
 final class Device: OpenFile {
-  enum Kind: String {
+  enum Kind: String, CaseIterable {
     case null, zero, full, random, urandom
     case log = "console"
   }
@@ -11,7 +11,7 @@ final class Device: OpenFile {
 
   let kind: Kind
 
-  init(_ kind: Kind, flags: Int = OpenFlag.readWrite, _ kernel: Kernel) {
+  init(_ kind: Kind, flags: Int = O_RDWR, _ kernel: Kernel) {
     self.kind = kind
     super.init(flags: flags, kernel)
   }
@@ -23,8 +23,11 @@ final class Device: OpenFile {
     let minor: Int = [Kind.null, .zero, .full, .random, .urandom].firstIndex(of: kind) ?? 0
     status.device = kind == .log ? Self.terminalNumber : 1 << 8 | [3, 5, 7, 8, 9][minor]
     status.inode = status.device
+    status.volume = .generated
     return status
   }
+
+  override func reopened(flags: Int) -> OpenFile { Device(kind, flags: flags, kernel) }
 
   override func read(_ count: Int, _ transfer: inout Transfer) -> Bytes {
     switch kind {
@@ -38,7 +41,6 @@ final class Device: OpenFile {
     if kind == .full { throw .enospc }
     guard kind == .log else { return bytes.count }
     kernel.engine.log(bytes)
-
     return bytes.count
   }
 

@@ -7,14 +7,14 @@ final class Counter: OpenFile {
 
   init(_ value: Int, flags: Int, _ kernel: Kernel) {
     self.value = UInt(value)
-    isSemaphore = flags.has(1)
-    super.init(flags: OpenFlag.readWrite | flags & OpenFlag.nonblocking, kernel)
+    isSemaphore = flags.has(EFD_SEMAPHORE)
+    super.init(flags: O_RDWR | flags & O_NONBLOCK, kernel)
   }
 
-  override var keepsBorders: Bool { true }
+  override var keepsMessageBoundaries: Bool { true }
 
   override var events: Int {
-    (value > 0 ? PollEvent.readable : 0) | (value < Self.maxValue ? PollEvent.writable : 0)
+    (value > 0 ? POLLIN : 0) | (value < Self.maxValue ? POLLOUT : 0)
   }
 
   override func read(_ count: Int, _ transfer: inout Transfer) throws(Errno) -> Bytes {
@@ -22,7 +22,7 @@ final class Counter: OpenFile {
     guard value > 0 else { throw .eagain }
     let taken: UInt = isSemaphore ? 1 : value
     value -= taken
-    changed(PollEvent.writable)
+    changed(POLLOUT)
     return Bytes(words: [Int(bitPattern: taken)])
   }
 
@@ -31,7 +31,7 @@ final class Counter: OpenFile {
     guard bytes.count >= 8, added <= Self.maxValue else { throw .einval }
     guard added <= Self.maxValue - value else { throw .eagain }
     value += added
-    changed(PollEvent.readable)
+    changed(POLLIN)
     return 8
   }
 }
@@ -39,24 +39,38 @@ final class Counter: OpenFile {
 /// A `timerfd`.
 final class TimerFile: OpenFile {
   let timer: IntervalTimer
-  var expirations: Int = 0
+  private var expirations: Int = 0
+  /// Whether the wall clock has jumped since it was set with `TFD_TIMER_CANCEL_ON_SET`.
+  private var isCancelled: Bool = false
 
   init(_ timer: IntervalTimer, flags: Int, _ kernel: Kernel) {
     self.timer = timer
-    super.init(flags: OpenFlag.readWrite | flags & OpenFlag.nonblocking, kernel)
+    super.init(flags: O_RDWR | flags & O_NONBLOCK, kernel)
     kernel.timers.append(timer)
     timer.onExpiry = { [unowned self] count in
       expirations += count
-      changed(PollEvent.readable)
+      changed(POLLIN)
     }
   }
 
-  override var events: Int { expirations > 0 ? PollEvent.readable : 0 }
+  func reset(cancelsAtClockStep: Bool) {
+    expirations = 0
+    isCancelled = false
+    timer.onClockStep = nil
+    guard cancelsAtClockStep else { return }
+    timer.onClockStep = { [unowned self] in
+      isCancelled = true
+      changed(POLLIN)
+    }
+  }
+
+  override var events: Int { expirations > 0 || isCancelled ? POLLIN : 0 }
 
   override func read(_ count: Int, _ transfer: inout Transfer) throws(Errno) -> Bytes {
     guard count >= 8 else { throw .einval }
+    defer { (expirations, isCancelled) = (0, false) }
+    guard !isCancelled else { throw .ecanceled }
     guard expirations > 0 else { throw .eagain }
-    defer { expirations = 0 }
     return Bytes(words: [expirations])
   }
 
@@ -69,10 +83,10 @@ final class SignalFile: OpenFile {
 
   init(_ set: Int, flags: Int, _ kernel: Kernel) {
     self.set = set
-    super.init(flags: OpenFlag.readWrite | flags & OpenFlag.nonblocking, kernel)
+    super.init(flags: O_RDWR | flags & O_NONBLOCK, kernel)
   }
 
-  override var events: Int { kernel.current.pendingSet.has(set) ? PollEvent.readable : 0 }
+  override var events: Int { kernel.current.pendingSet.has(set) ? POLLIN : 0 }
 
   override func read(_ count: Int, _ transfer: inout Transfer) throws(Errno) -> Bytes {
     guard count >= SignalInfo.size else { throw .einval }

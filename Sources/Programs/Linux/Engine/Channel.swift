@@ -25,17 +25,17 @@ final class Channel: OpenFile {
 
   init(takesPauses: Bool, _ kernel: Kernel) {
     self.takesPauses = takesPauses
-    super.init(flags: OpenFlag.readWrite, kernel)
+    super.init(flags: O_RDWR, kernel)
   }
 
   override var path: String { Self.name }
   override var unreadCount: Int? { inputs.count }
-  override var events: Int { PollEvent.writable | (inputs.isEmpty ? 0 : PollEvent.readable) }
+  override var events: Int { POLLOUT | (inputs.isEmpty ? 0 : POLLIN) }
 
-  override func status() -> FileStatus { kernel.status(.device, permissions: 0o600) }
+  override func status() -> FileStatus { status(.device, permissions: 0o600) }
 
   override func reopened(flags: Int) -> OpenFile {
-    self.flags = OpenFlag.readWrite | flags & OpenFlag.nonblocking
+    self.flags = O_RDWR | flags & O_NONBLOCK
     return self
   }
 
@@ -43,7 +43,7 @@ final class Channel: OpenFile {
 
   func pass(_ line: Bytes) {
     inputs.append(line + [0x0A])
-    changed(PollEvent.readable)
+    changed(POLLIN)
   }
 
   /// Passes `stored` or `storeFailed`.
@@ -61,14 +61,14 @@ final class Channel: OpenFile {
 
   /// Returns once all threads wait while the flag is not 0. So a pool of threads learns that its
   /// one worker has blocked, without a timer.
-  func awaitStall(flagAt address: Int) throws(Errno) {
-    if kernel.attempt.hasBegun { return }
+  func awaitStall(flagAt address: Int) throws -> Int {
+    if kernel.attempt.hasBegun { return 0 }
     _ = try kernel.memory.int32(at: address)
     kernel.attempt.hasBegun = true
     spares.removeAll { $0.thread === kernel.current }
     spares.append((kernel.current, address))
     kernel.current.block(for: .stall)
-    throw .blocked
+    throw Blocked()
   }
 
   /// Wakes one thread whose flag is set. Call it when all threads wait.

@@ -6,7 +6,8 @@ final class Engine {
   struct Answer {
     private(set) var value: JSON = JSON(list: [])
     private(set) var error: Errno?
-    private(set) var waits: Bool = false
+    /// The number of the change of a file for which the caller must wait.
+    private(set) var awaitedChange: Int?
     private(set) var followsIOError: Bool = false
     private(set) var news: [JSON] = []
     private(set) var lack: String?
@@ -15,7 +16,7 @@ final class Engine {
       for (key, field) in JSON(trusting: line[...]).members {
         if key.isString("result") { value = field }
         if key.isString("error") { error = Errno(name: field.stringValue ?? "") }
-        if key.isString("waits") { waits = true }
+        if key.isString("until") { awaitedChange = field.int }
         if key.isString("followsIOError") { followsIOError = true }
         if key.isString("news") { news = field.parts }
         if key.isString("lacks") { lack = field.stringValue }

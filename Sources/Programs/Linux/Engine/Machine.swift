@@ -20,6 +20,16 @@ struct Machine {
   /// Those of its role, without the program's name.
   let arguments: [String]
   let environment: [String]
+  /// It changes with each power loss.
+  let bootID: Bytes
+  /// Whether the engine wants each system call for a trace.
+  let tracesCalls: Bool
+
+  /// The variables that a program gets unless its role sets them. Without the second, Python would
+  /// keep its lines, and so their facts, until it exits.
+  private static let usualVariables: [String] = [
+    "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "PYTHONUNBUFFERED=1",
+  ]
 
   init(_ start: JSON, firstArguments: [String]) {
     func texts(_ list: JSON?) -> [String] { (list?.parts ?? []).compactMap(\.stringValue) }
@@ -35,10 +45,16 @@ struct Machine {
     memorySize = machine?["memory"]?.int ?? 0
     hosts = start["hosts"].map(texts) ?? (0..<(start["n"]?.int ?? 0)).map { "replica\($0)" }
     arguments = firstArguments + texts(start["role"]?["args"]).dropFirst()
-    // Python would keep its lines, and so their facts, until it exits.
     let given: [String] = texts(start["environment"])
-    let unbuffered: String = "PYTHONUNBUFFERED="
-    environment = given + (given.contains { $0.hasPrefix(unbuffered) } ? [] : [unbuffered + "1"])
+    environment =
+      given
+      + Self.usualVariables.filter { usual in
+        !given.contains { $0.hasPrefix(usual.prefix { $0 != "=" } + "=") }
+      }
+    let boot: Bytes = Bytes(words: [index, start["boot"]?.int ?? 0])
+    bootID = Bytes(
+      words: [0, 1].map { Int(truncatingIfNeeded: Fingerprint.hash64(boot, seed: $0)) })
+    tracesCalls = start["calls"]?.boolean == true
   }
 
   static func address(ofNode index: Int) -> String { IPAddress(of: NodeID(index)).description }

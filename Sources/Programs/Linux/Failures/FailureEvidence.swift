@@ -16,7 +16,8 @@ struct FailureEvidence {
     (.enosys, "not implemented"), (.eafnosupport, "address family"), (.eperm, "not permitted"),
     (.eprotonosupport, "protocol not supported"), (.eopnotsupp, "operation not supported"),
     (.enetunreach, "network is unreachable"), (.enotty, "inappropriate ioctl"),
-    (.einval, "invalid argument"), (.enoent, "no such file"),
+    (.enoprotoopt, "protocol not available"), (.einval, "invalid argument"),
+    (.enoent, "no such file"),
   ]
 
   mutating func note(lack: String) { newLack = lack }
@@ -35,7 +36,7 @@ struct FailureEvidence {
 
   private static func isPartOfGivingUp(_ call: Call) -> Bool {
     switch call.kind {
-    case .write, .writev, .fstat, .newfstatat, .ioctl: [1, 2].contains(call.int(0))
+    case .write, .writev, .fstat, .newfstatat, .ioctl: [1, 2].contains(call[0].asInt32)
     case .close, .getpid, .gettid, .tgkill, .kill, .rtSigprocmask, .rtSigaction, .rtSigreturn,
       .sigaltstack, .futex, .nanosleep, .clockGettime, .mmap, .munmap, .mprotect, .brk, .getrandom:
       true

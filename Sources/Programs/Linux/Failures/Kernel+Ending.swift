@@ -107,7 +107,7 @@ extension Kernel {
   private func survive(_ failure: Ending) {
     sendMappedStores()
     inspector.stop(current, signal: failure.signal)
-    endStep(wakingAt: deadline(after: Nanoseconds.microsecond), after: failure)
+    endStep(wakingAt: [deadline(after: Nanoseconds.microsecond)], after: failure)
   }
 
   private func failure(of name: String, signal: Int?, code: Int, line: String?, exitCode: Int?)

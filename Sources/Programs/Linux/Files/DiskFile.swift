@@ -1,204 +1,131 @@
 import NocturneExternalNodes
 import NocturneKit
 
-/// The kernel's view of the node's disk, which the engine keeps.
-struct Disk {
-  /// Whether the engine is still storing a change. No thread may see the files meanwhile.
-  var isWriting: Bool = false
-  /// The files that are mapped.
-  var copies: [MappedCopy] = []
-  /// Whether a mapping may have ended since ``copies`` was last looked through.
-  var mayHaveUnusedCopies: Bool = false
-  /// How often the kernel has looked for stores in the middle of a step.
-  var looks: Int = 0
-  /// Whether a call has failed since the last power loss, even that of an earlier process.
-  var hasHadIOError: Bool = false
-}
-
-extension Kernel {
-  /// Makes a call at once, whose result the program will not see.
-  @discardableResult
-  func askDisk(_ call: [JSON]) -> Engine.Answer {
-    let answer: Engine.Answer = engine.ask(fileCall: call)
-    disk.isWriting = answer.waits
-    disk.hasHadIOError = answer.followsIOError
-    return answer
-  }
-
-  func awaitDisk() throws(Errno) {
-    guard disk.isWriting else { return }
-    current.block(for: .disk)
-    throw .blocked
-  }
-
-  /// Makes a call for the current thread, and waits until its changes are stored.
-  ///
-  /// A further try of the system call gets the same answer, so each change is made once.
-  func diskAnswer(_ name: String, _ values: JSON...) throws(Errno) -> Engine.Answer {
-    try diskAnswer([JSON(name)] + values)
-  }
-
-  /// - Parameter follow: Gets the result at the instant of the change, and only once.
-  @discardableResult
-  func callDisk(_ name: String, _ values: JSON..., follow: (JSON) -> Void = { _ in }) throws(Errno)
-    -> JSON
-  {
-    try diskAnswer([JSON(name)] + values, follow: follow).result()
-  }
-
-  private func diskAnswer(_ call: [JSON], follow: (JSON) -> Void = { _ in }) throws(Errno)
-    -> Engine.Answer
-  {
-    if attempt.usedAnswers == attempt.answers.count {
-      try awaitDisk()
-      sendMappedStores()
-      let answer: Engine.Answer = askDisk(call)
-      attempt.answers.append(answer)
-      if answer.error == nil, !disk.copies.isEmpty { follow(answer.value) }
-      try awaitDisk()
-    }
-    attempt.usedAnswers += 1
-    return attempt.answers[attempt.usedAnswers - 1]
-  }
-
-  func mappedCopy(of inode: Int) -> MappedCopy? { disk.copies.first { $0.inode == inode } }
-
-  /// The status of a path on the disk, which may be the name of a Unix socket.
-  func status(ofDiskPath path: String) throws(Errno) -> FileStatus {
-    let json: JSON = try callDisk("stat", JSON(path))
-    var status: FileStatus = status(onDisk: json)
-    guard status.kind == .file, status.size == 0, status.links > 1,
-      try diskAnswer("stat", JSON(LocalSocket.mark(of: json["inode"]?.int ?? 0))).error == nil
-    else { return status }
-    status.kind = .socket
-    status.links -= 1
-    return status
-  }
-
-  func status(onDisk json: JSON) -> FileStatus {
-    let inode: Int = json["inode"]?.int ?? 0
-    var status: FileStatus =
-      json["folder"]?.boolean == true
-      ? status(.folder, permissions: 0o700, size: Layout.pageSize)
-      : status(.file, permissions: 0o600, size: json["size"]?.int ?? 0)
-    status.volume = 1
-    status.inode = inode + 1  // The C library skips an entry with the number 0.
-    status.links = max(json["links"]?.int ?? 1, status.kind == .folder ? 1 : 0)
-    return status
-  }
-}
-
-/// A file or folder on the node's disk.
+/// A file or folder on the node's disk, or in `/dev/shm`.
 final class DiskFile: SeekableFile {
+  /// `O_DIRECT` needs multiples of it.
+  private static let sectorSize: Int = 512
+
   /// The engine's descriptor.
   let handle: JSON
-  let inode: Int
-  /// Whether the engine appends each write.
-  private let appends: Bool
+  /// Its status when it was opened.
+  let firstStatus: FileStatus
+  /// The path that it had after so many moves.
+  private var known: (path: String, moveCount: Int)?
 
   private static let flagNames: [(Int, String)] = [
-    (OpenFlag.create, "create"), (OpenFlag.exclusive, "exclusive"), (OpenFlag.truncate, "truncate"),
-    (OpenFlag.append, "append"), (OpenFlag.dataSync, "sync"), (OpenFlag.folder, "folder"),
+    (O_CREAT, "create"), (O_EXCL, "exclusive"), (O_TRUNC, "truncate"), (O_DIRECTORY, "folder"),
   ]
 
-  init(_ location: Location, flags: Int, _ kernel: Kernel) throws(Errno) {
-    if flags.has(OpenFlag.unnamed) { throw kernel.lack("O_TMPFILE", .eopnotsupp, isListed: false) }
-    let mode: Int = flags & OpenFlag.accessMode
+  /// - Parameter permissions: Those of a new file.
+  init(_ location: Location, flags: Int, permissions: Int = 0, _ kernel: Kernel) throws(Errno) {
+    let mode: Int = flags & O_ACCMODE
+    let access: [String] = (mode == O_WRONLY ? [] : ["read"]) + (mode == O_RDONLY ? [] : ["write"])
     let names: [String] =
-      (mode == OpenFlag.writeOnly ? [] : ["read"]) + (mode == OpenFlag.readOnly ? [] : ["write"])
-      + Self.flagNames.filter { flags.has($0.0) }.map(\.1)
-    let list: JSON = JSON(list: names.map { JSON($0) })
-    if flags.has(OpenFlag.create) { try kernel.makeParentsIfShown(of: location) }
-    handle = try kernel.callDisk("open", JSON(location.wirePath), list) { handle in
-      guard flags.has(OpenFlag.truncate) else { return }
-      kernel.mappedCopy(of: kernel.askDisk([JSON("fstat"), handle]).value["inode"]?.int ?? 0)?
-        .resize(to: 0)
-    }
-    inode = try kernel.callDisk("fstat", handle)["inode"]?.int ?? 0
-    appends = flags.has(OpenFlag.append)
+      (flags.has(O_PATH) ? [] : access) + Self.flagNames.filter { flags.has($0.0) }.map(\.1)
+    if flags.has(O_CREAT) { kernel.makeParentsIfShown(of: location) }
+    let parts: [JSON] = try kernel.callDisk(
+      "openat", JSON(location.wirePath), JSON(list: names.map { JSON($0) }),
+      JSON(FileStatus.Kind.file.rawValue | permissions)
+    ).parts
+    handle = parts[0]
+    firstStatus = kernel.status(onDisk: parts[1])
+    known = location.file == nil ? (location.path, kernel.disk.moveCount) : nil
     super.init(location.path, flags: flags, kernel)
+    if flags.has(O_TRUNC) { follow { $0.pages.resize(to: 0) } }
   }
 
-  /// The engine's name for this folder, wherever it has moved.
+  /// The engine's name for it, wherever it has moved.
   var wirePath: String { "/proc/self/fd/\(handle)" }
 
-  private var copy: MappedCopy? { kernel.mappedCopy(of: inode) }
+  /// Nil if it has no name any more.
+  var currentPath: String? {
+    if known?.moveCount == kernel.disk.moveCount { return known?.path }
+    guard let path = (try? kernel.callDisk("path", handle))?.stringValue else { return nil }
+    known = (path, kernel.disk.moveCount)
+    return path
+  }
 
-  override func status() throws(Errno) -> FileStatus {
-    kernel.status(onDisk: try kernel.callDisk("fstat", handle))
+  override var path: String { currentPath ?? (known?.path ?? super.path) + " (deleted)" }
+
+  override func status() throws(Errno) -> FileStatus { try kernel.status(ofDiskPath: wirePath) }
+
+  override func reopened(flags: Int) throws(Errno) -> OpenFile {
+    try DiskFile(Location(of: self), flags: flags, kernel)
   }
 
   override func entries() throws(Errno) -> [Entry] {
-    var entries: [Entry] = []
-    for name in try kernel.callDisk("listdir", JSON(wirePath + "/")).parts.compactMap(\.stringValue)
-    {
-      do {
-        entries.append(
-          Entry(name: name, status: try kernel.status(ofDiskPath: wirePath + "/" + name)))
-      } catch {
-        if error == .blocked { throw error }
-      }
+    let own: [Entry] = try kernel.callDisk("getdents", handle).parts.map(\.parts).map {
+      Entry(
+        name: $0[0].stringValue ?? "", inode: Disk.inode($0[1]),
+        kind: FileStatus.Kind(mode: $0[2].int))
     }
-    return entries
-  }
-
-  override func read(_ count: Int, _ transfer: inout Transfer) throws(Errno) -> Bytes {
-    if let offset = transfer.offset { return try read(count, at: offset) }
-    return try kernel.callDisk("read", handle, JSON(count)).bytesValue
+    let shown: [String] = StandIns(kernel).names(in: path)
+    return own + shown.filter { name in !own.contains { $0.name == name } }.map { Entry(name: $0) }
   }
 
   override func read(_ count: Int, at offset: Int) throws(Errno) -> Bytes {
     try kernel.callDisk("read", handle, JSON(count), JSON(offset)).bytesValue
   }
 
-  override func write(_ bytes: Bytes, _ transfer: Transfer) throws(Errno) -> Int {
-    // `fcntl` has turned it on.
-    if flags.has(OpenFlag.append), !appends { _ = try seek(0, .end) }
-    func follow(_: JSON) {
-      guard let copy, !bytes.isEmpty else { return }
-      let end: Int =
-        appends
-        ? kernel.askDisk([JSON("fstat"), handle]).value["size"]?.int ?? 0
-        : transfer.offset.map { $0 + bytes.count }
-          ?? kernel.askDisk([JSON("lseek"), handle, JSON(0), JSON("current")]).value.int
-      copy.follow(bytes, at: end - bytes.count)
+  override func write(_ bytes: Bytes, at offset: Int?, syncs: Bool) throws(Errno) -> Range<Int> {
+    let place: [JSON]
+    do {
+      place = try kernel.callDisk(
+        "pwrite", handle, JSON(bytes: bytes), offset.map { JSON($0) } ?? JSON("end"), JSON(syncs)
+      ).parts
+    } catch {
+      // The bytes may be in the cache all the same.
+      if error == .eio { follow { $0.load(from: self) } }
+      throw error
     }
-    if let offset = transfer.offset {
-      try kernel.callDisk("write", handle, JSON(bytes: bytes), JSON(offset), follow: follow)
-    } else {
-      try kernel.callDisk("write", handle, JSON(bytes: bytes), follow: follow)
-    }
-    return bytes.count
-  }
-
-  override func seek(_ distance: Int, _ origin: Origin) throws(Errno) -> Int {
-    try kernel.callDisk("lseek", handle, JSON(distance), JSON("\(origin)")).int
+    follow { $0.pages.write(Bytes(bytes.prefix(place[1].int)), at: place[0].int) }
+    return place[0].int..<place[0].int + place[1].int
   }
 
   override func resize(to size: Int) throws(Errno) {
-    try kernel.callDisk("ftruncate", handle, JSON(size)) { _ in copy?.resize(to: size) }
+    defer { follow { $0.pages.resize(to: (try? status().size) ?? size) } }
+    try kernel.callDisk("ftruncate", handle, JSON(size))
   }
 
-  override func sync() throws(Errno) {
-    try kernel.callDisk("fsync", handle)
+  override func allocate(_ range: Range<Int>) throws(Errno) {
+    try kernel.callDisk("fallocate", handle, JSON(range.lowerBound), JSON(range.upperBound))
   }
+
+  override func sync() throws(Errno) { try kernel.callDisk("fsync", handle) }
 
   func sync(_ part: Range<Int>) throws(Errno) {
     try kernel.callDisk("msync", handle, JSON(part.lowerBound), JSON(part.upperBound))
   }
 
+  /// Fails as ext4 does for a transfer with `O_DIRECT`.
+  func requireAlignment(_ buffers: Buffers, _ transfer: Transfer) throws(Errno) {
+    guard firstStatus.volume == .disk, buffers.size > 0 else { return }
+    let offset: Int = flags.has(O_APPEND) ? try status().size : transfer.offset ?? position
+    guard offset.isMultiple(of: Self.sectorSize), buffers.isAligned(to: Self.sectorSize) else {
+      throw .einval
+    }
+  }
+
+  private var copy: MappedCopy? { kernel.disk.copies.first { $0.inode == firstStatus.inode } }
+
+  /// Repeats a change in the mapped pages.
+  private func follow(_ change: (MappedCopy) -> Void) {
+    guard let copy else { return }
+    change(copy)
+    // Any thread can see it there. After a further call, a crash no longer undoes it.
+    _ = try? status()
+  }
+
   override func mappedSource(isShared: Bool) throws(Errno) -> MappedSource? {
+    // This may call the disk, which drops each copy that no mapping uses yet.
+    let path: String = path
     let copy: MappedCopy = if let copy { copy } else { try MappedCopy(of: self) }
     if self.copy == nil { kernel.disk.copies.append(copy) }
     return MappedSource(path, copy.pages, copy: copy, isWritable: isWritable)
   }
 
-  override func close() {
-    kernel.unlockAll(of: self, on: self)
-    kernel.askDisk([JSON("close"), handle])
-  }
-
-  override func closeInCall() throws(Errno) { try kernel.callDisk("close", handle) }
+  override func close() { kernel.askDisk([JSON("close"), handle]) }
 }
 
 extension JSON {

@@ -1,204 +1,170 @@
 import NocturneKit
 
-// The calls on files and folders.
+// The calls that open files, and those on open ones.
 extension Kernel {
-  /// A `statfs` of ext4 with 1 TiB of free blocks and inodes, and names of 255 bytes.
-  private static let volumeStatus: Bytes = Bytes(
-    words: [0xEF53, Layout.pageSize] + repeatElement(1 << 28, count: 5) + [0, 255, Layout.pageSize]
-  ).resized(to: 120)
+  func sysOpen(path: Int, flags: Int, mode: Int) throws -> Int {
+    try sysOpenat(folder: AT_FDCWD, path: path, flags: flags, mode: mode)
+  }
 
-  func openFileCall(_ kind: SystemCall, _ call: Call) throws(Errno) -> Int? {
-    func seekable(else error: Errno = .einval) throws(Errno) -> SeekableFile {
-      guard let file = try heldFile(call.int(0)) as? SeekableFile else { throw error }
-      return file
+  func sysCreat(path: Int, mode: Int) throws -> Int {
+    try sysOpen(path: path, flags: O_WRONLY | O_CREAT | O_TRUNC, mode: mode)
+  }
+
+  func sysOpenat(folder: Int, path: Int, flags given: Int, mode: Int) throws -> Int {
+    let flags: Int =
+      given.has(O_PATH) ? given & (O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC) : given
+    if let end = attempt.file as? PipeEnd { return try awaitPartner(of: end, flags: flags) }
+    if flags.has(O_TMPFILE) { throw lack("O_TMPFILE", .eopnotsupp, isRoutine: true) }
+    try process.descriptors.requireRoom()
+    let followsLink: Bool = !flags.has(O_NOFOLLOW) && !(flags.has(O_CREAT) && flags.has(O_EXCL))
+    let location: Location = try locate(
+      memory.string(at: path), in: folder, followsLink: followsLink)
+    let file: OpenFile = try open(
+      location, flags: flags, permissions: mode & 0o7777 & ~process.creationMask)
+    guard let status = (file as? DiskFile)?.firstStatus, status.kind == .pipe, !flags.has(O_PATH)
+    else { return try install(file, flags: flags) }
+    let pipe: Pipe = namedPipes[status.identity] ?? Pipe(status)
+    if flags & (O_ACCMODE | O_NONBLOCK) == O_WRONLY | O_NONBLOCK, !pipe.hasReader {
+      file.whileRetained {}
+      throw Errno.enxio
     }
-    switch kind {
-    case .fstat: try memory.store(heldFile(call.int(0)).status().bytes, at: call[1])
-    case .lseek:
-      guard let file = try heldFile(call.int(0)) as? SeekableFile else {
-        if attempt.file is PipeEnd || attempt.file is Socket { throw .espipe }
-        return 0
-      }
-      guard let origin = SeekableFile.Origin(rawValue: call.int(2)) else { throw .einval }
-      if origin == .start, file.seekInListing(to: call.long(1)) { return call.long(1) }
-      return try file.seek(call.long(1), origin)
-    case .getdents64:
-      let room: Int = memory.reach(from: call[1], upTo: call.int(2).bounded, Protection.write)
-      let file: SeekableFile = try seekable(else: .enotdir)
-      if room == 0, call.int(2) > 0 { throw .efault }
-      let records: Bytes = try file.takeRecords(upTo: room)
-      try memory.store(records, at: call[1])
-      return records.count
-    case .fsync, .fdatasync: try seekable().sync()
-    case .ftruncate:
-      guard call.long(1) >= 0 else { throw .einval }
-      try seekable().resize(to: call[1])
-    case .fallocate: try allocate(seekable(else: .enodev), call)
-    case .flock: try lockWhole(seekable(), call.int(1))
-    case .fchdir: try changeFolder(to: heldFile(call.int(0)))
-    case .fstatfs: try memory.store(Self.volumeStatus, at: call[1])
-    // The disk has no modes or owners, and a hint promises nothing.
-    case .fchmod, .fchown, .fadvise64, .readahead, .syncFileRange: _ = try file(call.int(0))
-    case .sync, .syncfs:
-      // Without its effect, a power loss would take what Linux keeps.
-      ending = Ending(refusing: "the system call \(kind.name); sync each file instead")
-    default: return nil
+    namedPipes[status.identity] = pipe
+    let end: PipeEnd = PipeEnd(pipe, name: file, flags: flags, self)
+    end.retain()
+    attempt.file = end
+    return try awaitPartner(of: end, flags: flags)
+  }
+
+  /// The `open` of a named pipe waits for that of its other end.
+  private func awaitPartner(of end: PipeEnd, flags: Int) throws -> Int {
+    if !end.hasMetPartner, !flags.has(O_NONBLOCK) { try wait(for: .event, restarts: true) }
+    return try install(end, flags: flags)
+  }
+
+  private func seekableFile(_ fd: Int, else error: Errno = .einval) throws(Errno) -> SeekableFile {
+    try file(fd, as: SeekableFile.self, else: error)
+  }
+
+  func sysLseek(fd: Int, offset: Int, whence: Int) throws(Errno) -> Int {
+    let file: OpenFile = try file(fd)
+    guard let whence = Whence(rawValue: whence) else { throw .einval }
+    if file is PipeEnd || file is Socket { throw .espipe }
+    return try (file as? SeekableFile)?.seek(offset, whence) ?? 0
+  }
+
+  func sysGetdents(fd: Int, buffer: Int, size: Int) throws(Errno) -> Int {
+    let room: Int = memory.reach(from: buffer, upTo: size.asUInt32, PROT_WRITE)
+    let folder: SeekableFile = try seekableFile(fd, else: .enotdir)
+    if room == 0, size > 0 { throw .efault }
+    let records: Bytes = try folder.takeRecords(upTo: room)
+    try memory.store(records, at: buffer)
+    return records.count
+  }
+
+  func sysFsync(fd: Int) throws(Errno) -> Int {
+    try seekableFile(fd).sync()
+    return 0
+  }
+
+  /// It reports no error.
+  func sysSync() -> Int {
+    _ = try? callDisk("sync")
+    return 0
+  }
+
+  func sysSyncfs(fd: Int) throws(Errno) -> Int {
+    // The folders that are only shown belong to the disk too.
+    let volume: FileStatus.Volume = try file(fd).status().volume
+    if volume == .disk || volume == .real { try callDisk("sync") }
+    return 0
+  }
+
+  func sysFtruncate(fd: Int, length: Int) throws(Errno) -> Int {
+    guard length >= 0 else { throw .einval }
+    try resize(seekableFile(fd), to: length)
+    return 0
+  }
+
+  func sysTruncate(path: Int, length: Int) throws(Errno) -> Int {
+    guard length >= 0 else { throw .einval }
+    let file: OpenFile = try open(locate(at: path), flags: O_WRONLY)
+    try file.whileRetained { () throws(Errno) in
+      guard let file = file as? SeekableFile, try file.status().kind == .file else { throw .einval }
+      try resize(file, to: length)
     }
     return 0
   }
 
-  func pathCall(_ kind: SystemCall, _ call: Call) throws(Errno) -> Int? {
-    let here: Int = PathFlag.currentFolder
-    switch kind {
-    case .open: return try openAndInstall(call[0], in: here, flags: call.int(1))
-    case .openat: return try openAndInstall(call[1], in: call.int(0), flags: call.int(2))
-    case .creat:
-      let flags: Int = OpenFlag.writeOnly | OpenFlag.create | OpenFlag.truncate
-      return try openAndInstall(call[0], in: here, flags: flags)
-    case .stat, .lstat:
-      let flags: Int = kind == .lstat ? PathFlag.noFollow : 0
-      try memory.store(status(call[0], in: here, flags: flags).bytes, at: call[1])
-    case .newfstatat:
-      try memory.store(status(call[1], in: call.int(0), flags: call.int(3)).bytes, at: call[2])
-    case .access: try checkAccess(call[0], in: here, mode: call.int(1))
-    case .faccessat: try checkAccess(call[1], in: call.int(0), mode: call.int(2))
-    case .readlink: return try readLink(call[0], in: here, to: call[1], size: call.int(2))
-    case .readlinkat: return try readLink(call[1], in: call.int(0), to: call[2], size: call.int(3))
-    case .statfs:
-      _ = try status(call[0], in: here)
-      try memory.store(Self.volumeStatus, at: call[1])
-    case .chdir:
-      let flags: Int = OpenFlag.readOnly | OpenFlag.folder
-      try changeFolder(to: open(memory.string(at: call[0]), in: here, flags: flags))
-    case .getcwd:
-      let path: Bytes = try currentPath() + [0]
-      guard path.count <= call[1] else { throw .erange }
-      try memory.store(path, at: call[0])
-      return path.count
-    case .truncate:
-      let file: OpenFile = try open(memory.string(at: call[0]), in: here, flags: OpenFlag.writeOnly)
-      guard let file = file as? DiskFile else { throw .einval }
-      let result = Result { () throws(Errno) in try file.resize(to: call.long(1)) }
-      if case .failure(.blocked) = result { throw .blocked }
-      try file.closeInCall()
-      try result.get()
-    case .chmod, .chown, .lchown, .utime, .utimes: _ = try status(call[0], in: here)
-    case .fchmodat, .fchownat, .utimensat:
-      if call[1] != 0 { _ = try status(call[1], in: call.int(0)) }
-    case .getxattr, .lgetxattr, .fgetxattr, .setxattr, .lsetxattr, .fsetxattr, .listxattr,
-      .llistxattr, .flistxattr:
-      throw lack("extended attributes", .eopnotsupp, isListed: false)
-    default: return nil
+  private func resize(_ file: SeekableFile, to length: Int) throws(Errno) {
+    guard file.isWritable else { throw .einval }
+    if process.limits.soft(.RLIMIT_FSIZE) != nil, try length > file.status().size {
+      try requireAllowedSize(length)
+    }
+    try file.resize(to: length.bounded)
+  }
+
+  func sysFallocate(fd: Int, mode: Int, offset: Int, length: Int) throws(Errno) -> Int {
+    let open: OpenFile = try file(fd)
+    guard offset >= 0, length > 0 else { throw .einval }
+    if mode.has(~FALLOC_FL_KEEP_SIZE) { throw lack("holes in files", .eopnotsupp) }
+    guard open.isWritable else { throw .ebadf }
+    let file: SeekableFile = try seekableFile(fd, else: open is PipeEnd ? .espipe : .enodev)
+    let range: Range<Int> = offset.bounded..<offset.bounded + length.bounded
+    try file.allocate(range)
+    if !mode.has(FALLOC_FL_KEEP_SIZE), try file.status().size < range.upperBound {
+      try resize(file, to: range.upperBound)
     }
     return 0
   }
 
-  /// The calls that change a folder.
-  func nameCall(_ kind: SystemCall, _ call: Call) throws(Errno) -> Int? {
-    let here: Int = PathFlag.currentFolder
-    let one: (Int, Int) = (here, call[0])
-    let oneAt: (Int, Int) = (call.int(0), call[1])
-    switch kind {
-    case .mkdir: try change("mkdir", [one])
-    case .mkdirat: try change("mkdir", [oneAt])
-    case .rmdir: try change("rmdir", [one])
-    case .unlink: try change("unlink", [one])
-    case .unlinkat: try change(call.int(2).has(PathFlag.removeFolder) ? "rmdir" : "unlink", [oneAt])
-    case .rename: try change("rename", [one, (here, call[1])])
-    case .link: try change("link", [one, (here, call[1])])
-    case .renameat2 where call.int(4) != 0:
-      throw lack("flags of renameat2", .einval, isListed: false)
-    case .renameat, .renameat2: try change("rename", [oneAt, (call.int(2), call[3])])
-    case .linkat: try change("link", [oneAt, (call.int(2), call[3])])
-    case .symlink, .symlinkat: throw lack("symbolic links on its disk", .eperm)
-    case .mknod, .mknodat: throw lack("named pipes and devices on its disk", .eperm)
-    default: return nil
+  // MARK: Hints
+
+  func sysFadvise(fd: Int, offset: Int, length: Int, advice: Int) throws(Errno) -> Int {
+    let lastAdvice: Int = 5
+    if try file(fd) is PipeEnd { throw .espipe }
+    guard length >= 0, 0...lastAdvice ~= advice else { throw .einval }
+    return 0
+  }
+
+  func sysReadahead(fd: Int) throws(Errno) -> Int {
+    guard try file(fd).isReadable else { throw .ebadf }
+    _ = try seekableFile(fd)
+    return 0
+  }
+
+  func sysSyncFileRange(fd: Int, offset: Int, length: Int, flags: Int) throws(Errno) -> Int {
+    _ = try file(fd)
+    try require(flags, among: 7)
+    guard offset >= 0, length >= 0 else { throw .einval }
+    _ = try seekableFile(fd, else: .espipe)
+    return 0
+  }
+
+  // MARK: The current folder
+
+  func sysChdir(path: Int) throws(Errno) -> Int {
+    try changeFolder(to: open(locate(at: path), flags: O_PATH | O_DIRECTORY))
+  }
+
+  func sysFchdir(fd: Int) throws(Errno) -> Int { try changeFolder(to: anyFile(fd)) }
+
+  private func changeFolder(to file: OpenFile) throws(Errno) -> Int {
+    try file.whileRetained { () throws(Errno) in
+      let status: FileStatus = try file.status()
+      guard status.kind == .folder else { throw .enotdir }
+      guard allows(status, X_OK) else { throw .eacces }
+      file.retain()
+      process.folder?.release()
+      process.folder = file
     }
     return 0
   }
 
-  /// - Parameter paths: Each is the descriptor of a folder, and the address of a path.
-  private func change(_ name: String, _ paths: [(Int, Int)]) throws(Errno) {
-    var places: [Location] = []
-    for (folder, address) in paths {
-      places.append(try locate(memory.string(at: address), in: folder, followsLink: false))
-    }
-    if name == "mkdir", places[0].home != .disk, (try? status(of: places[0])) != nil {
-      throw .eexist
-    }
-    guard places.allSatisfy({ $0.home == .disk }) else {
-      throw places.contains { $0.home == .disk } ? .exdev : .erofs
-    }
-    if name == "mkdir" { try makeParentsIfShown(of: places[0]) }
-    if places.count == 1 {
-      try callDisk(name, JSON(places[0].wirePath))
-    } else {
-      try callDisk(name, JSON(places[0].wirePath), JSON(places[1].wirePath))
-    }
-  }
-
-  private func openAndInstall(_ address: Int, in folder: Int, flags: Int) throws(Errno) -> Int {
-    try install(open(memory.string(at: address), in: folder, flags: flags), flags: flags)
-  }
-
-  private func status(_ address: Int, in folder: Int, flags: Int = 0) throws(Errno) -> FileStatus {
-    var path: String = try memory.string(at: address)
-    if path.isEmpty, flags.has(PathFlag.emptyPath) {
-      guard folder == PathFlag.currentFolder else { return try heldFile(folder).status() }
-      path = "."
-    }
-    return try status(of: locate(path, in: folder, followsLink: !flags.has(PathFlag.noFollow)))
-  }
-
-  private func checkAccess(_ address: Int, in folder: Int, mode: Int) throws(Errno) {
-    let location: Location = try locate(memory.string(at: address), in: folder)
-    let status: FileStatus = try status(of: location)
-    guard location.home == .real else { return }
-    if mode.has(0o2) { throw .erofs }
-    guard status.permissions & mode == mode else { throw .eacces }
-  }
-
-  private func readLink(_ address: Int, in folder: Int, to buffer: Int, size: Int) throws(Errno)
-    -> Int
-  {
-    let location: Location = try locate(memory.string(at: address), in: folder, followsLink: false)
-    _ = try status(of: location)
-    let label: String? = GeneratedFiles(self).label(ofLink: location.path)
-    guard size > 0, location.home != .disk, let target = try target(ofLink: location.path) ?? label
-    else {
-      throw .einval
-    }
-    let bytes: Bytes = Bytes(target.guestBytes.prefix(size))
-    try memory.store(bytes, at: buffer)
-    return bytes.count
-  }
-
-  private func changeFolder(to file: OpenFile) throws(Errno) {
-    guard try file.status().kind == .folder else { throw .enotdir }
-    file.retain()
-    process.folder?.release()
-    process.folder = file
-  }
-
-  private func currentPath() throws(Errno) -> Bytes {
-    guard let folder = process.folder as? DiskFile else {
-      return (process.folder?.path ?? machine.home).guestBytes
-    }
-    // The engine has one current folder for all processes, so it serves only for this question.
-    try awaitDisk()
-    _ = try askDisk([JSON("chdir"), JSON(folder.wirePath + "/")]).result()
-    return try askDisk([JSON("getcwd")]).result().bytesValue
-  }
-
-  private func allocate(_ file: SeekableFile, _ call: Call) throws(Errno) {
-    let keepsSize: Int = 1
-    guard call.long(2) >= 0, call.long(3) > 0 else { throw .einval }
-    guard file.isWritable else { throw .ebadf }
-    guard 0...keepsSize ~= call.int(1) else {
-      throw lack("holes in files", .eopnotsupp, isListed: false)
-    }
-    if call.int(1) != keepsSize, try file.status().size < call[2] + call[3] {
-      try file.resize(to: call[2] + call[3])
-    }
+  func sysGetcwd(buffer: Int, size: Int) throws(Errno) -> Int {
+    if let folder = process.folder as? DiskFile, folder.currentPath == nil { throw .enoent }
+    let path: Bytes = (process.folder?.path ?? machine.home).guestBytes + [0]
+    guard path.count <= size else { throw .erange }
+    try memory.store(path, at: buffer)
+    return path.count
   }
 }

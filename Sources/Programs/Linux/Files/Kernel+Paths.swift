@@ -4,8 +4,9 @@ import NocturneKit
 struct Location {
   enum Home {
     case real
-    /// In `/proc`, `/sys` or `/dev`.
+    /// In `/proc`, `/sys` or `/dev`, or an open file without a path.
     case generated
+    /// With `/dev/shm`.
     case disk
   }
 
@@ -16,7 +17,17 @@ struct Location {
   let wirePath: String
   /// The real link that has led away from the real files.
   var leavingLink: String?
-  var followsLink: Bool = true
+  /// The open file that it is, whatever name that has by now.
+  var file: OpenFile?
+}
+
+extension Location {
+  init(of file: OpenFile) {
+    let wirePath: String? = (file as? DiskFile)?.wirePath
+    self.init(
+      home: wirePath != nil ? .disk : file is RealFile ? .real : .generated,
+      path: wirePath ?? file.path, wirePath: wirePath ?? "", file: file)
+  }
 }
 
 // Finding files. A few are made up, the installed software is real, and the engine has the rest.
@@ -24,71 +35,99 @@ extension Kernel {
   private static let maxLinks: Int = 40
   private static let maxPathLength: Int = 4_096
 
-  /// Notes the real folders that the node's disk has too, as for a role's file in `/usr/local/etc`.
-  func findRealFoldersOnDisk() {
-    real.foldersOnDisk = real.folders.filter { askDisk([JSON("stat"), JSON($0)]).error == nil }
+  /// Finds the path of a call such as `fstatat`, with its `AT_` flags.
+  func locate(at address: Int, in folder: Int = AT_FDCWD, flags: Int = 0) throws(Errno) -> Location
+  {
+    let path: String = try memory.string(at: address)
+    guard path.isEmpty, flags.has(AT_EMPTY_PATH) else {
+      return try locate(path, in: folder, followsLink: !flags.has(AT_SYMLINK_NOFOLLOW))
+    }
+    return folder == AT_FDCWD ? try locate(".", in: folder) : Location(of: try anyFile(folder))
   }
 
   /// - Parameter folder: The descriptor from which a relative path starts.
-  func locate(_ path: String, in folder: Int, followsLink: Bool = true) throws(Errno) -> Location {
+  /// - Parameter isName: Whether the call is about the last name itself, even if a slash follows.
+  func locate(_ path: String, in folder: Int, followsLink: Bool = true, isName: Bool = false)
+    throws(Errno) -> Location
+  {
     guard !path.isEmpty else { throw .enoent }
     guard path.utf8.count < Self.maxPathLength else { throw .enametoolong }
-    var start: String = "/"
+    var walk: Walk = Walk(rest: path.pathNames.reversed())
     var wirePath: String? = path
     if path.utf8.first != UInt8(ascii: "/") {
-      let base: OpenFile? = folder == PathFlag.currentFolder ? process.folder : try file(folder)
+      let base: OpenFile? = folder == AT_FDCWD ? process.folder : try anyFile(folder)
       guard base == nil || base is SeekableFile else { throw .enotdir }
-      start = base?.path ?? machine.home
+      walk.names = (base?.path ?? machine.home).pathNames
       wirePath = (base == nil ? machine.home : (base as? DiskFile)?.wirePath).map {
         $0 + "/" + path
       }
     }
-    let walk: Walk = try walk(path, from: start, followsLink: followsLink)
+    let slash: String = path.utf8.last == UInt8(ascii: "/") ? "/" : ""
+    if let file = try follow(&walk, followsLastLink: followsLink || !slash.isEmpty && !isName) {
+      return Location(of: file)
+    }
     var home: Location.Home = GeneratedFiles.contains(walk.path) ? .generated : .disk
-    if real.contains(walk.path), try isHiddenByDisk(walk.path) == false { home = .real }
+    if real.contains(walk.path), !isHiddenByDisk(walk.path) {
+      home = .real
+      if !slash.isEmpty { try requirePassable(walk.path) }
+    }
     return Location(
-      home: home, path: walk.path, wirePath: walk.hasLeftDisk ? walk.path : wirePath ?? walk.path,
-      leavingLink: home == .disk ? walk.lastRealLink : nil, followsLink: followsLink)
+      home: home, path: walk.path, wirePath: (walk.isPlain ? wirePath : nil) ?? walk.path + slash,
+      leavingLink: home == .disk ? walk.lastRealLink : nil)
   }
 
   private struct Walk {
-    var path: String = ""
-    /// Whether it has passed something that the engine does not know.
-    var hasLeftDisk: Bool = false
+    var names: [String] = []
+    /// The names that are still to come, the next one last.
+    var rest: [String]
+    /// Whether it has passed only things that the engine knows, and no link.
+    var isPlain: Bool = true
     var lastRealLink: String?
+
+    var path: String { "/" + names.joined(separator: "/") }
   }
 
-  private func walk(_ path: String, from start: String, followsLink: Bool) throws(Errno) -> Walk {
-    var walk: Walk = Walk()
-    var names: [String] = start.pathNames
-    var rest: [String] = path.pathNames.reversed()
+  /// Returns the open file at which the walk ends, if that is a link in `/proc/self/fd`.
+  private func follow(_ walk: inout Walk, followsLastLink: Bool) throws(Errno) -> OpenFile? {
     var links: Int = 0
-    let endsInSlash: Bool = path.utf8.last == UInt8(ascii: "/")
-    while let name = rest.popLast() {
-      if name == ".." { _ = names.popLast() } else if name != "." { names.append(name) }
-      let here: String = "/" + names.joined(separator: "/")
-      let isPassed: Bool = !rest.isEmpty || endsInSlash
+    while let name = walk.rest.popLast() {
+      if name == "." { continue }
+      if name == "..", walk.path == GeneratedFiles.memoryFolder { walk.isPlain = false }
+      if name == ".." { _ = walk.names.popLast() } else { walk.names.append(name) }
+      let here: String = walk.path
       let isReal: Bool = real.contains(here)
-      guard isReal || GeneratedFiles.contains(here) else { continue }
-      walk.hasLeftDisk = true
-      guard isPassed || followsLink, let target = try target(ofLink: here) else {
-        if isPassed, isReal { try requirePassable(here) }
+      let isGenerated: Bool = GeneratedFiles.contains(here)
+      if isReal || isGenerated { walk.isPlain = false }
+      guard !walk.rest.isEmpty || followsLastLink else { break }
+      if isGenerated, walk.rest.isEmpty, let file = GeneratedFiles(self).file(atLink: here) {
+        return file
+      }
+      guard let target = try target(ofLink: here) else {
+        if isReal, !walk.rest.isEmpty { try requirePassable(here) }
         continue
       }
       links += 1
       guard links <= Self.maxLinks else { throw .eloop }
       if isReal { walk.lastRealLink = here }
-      names = target.hasPrefix("/") ? [] : names.dropLast()
-      rest += target.pathNames.reversed()
+      walk.isPlain = false
+      walk.names = target.utf8.first == UInt8(ascii: "/") ? [] : walk.names.dropLast()
+      walk.rest += target.pathNames.reversed()
     }
-    walk.path = "/" + names.joined(separator: "/")
-    return walk
+    return nil
   }
 
   /// Nil if the path is no link.
   func target(ofLink path: String) throws(Errno) -> String? {
-    guard real.contains(path) else { return GeneratedFiles(self).target(ofLink: path) }
-    return (try? real.status(of: path))?.kind == .link ? try real.target(ofLink: path) : nil
+    if GeneratedFiles.contains(path) { return GeneratedFiles(self).target(ofLink: path) }
+    if real.contains(path), let status = try? real.status(of: path) {
+      return status.kind == .link ? try real.target(ofLink: path) : nil
+    }
+    let standIn: String? = StandIns.target(ofLink: path)
+    guard standIn != nil || !disk.linkNames.isEmpty && disk.linkNames.contains(path.lastName) else {
+      return nil
+    }
+    guard let status = try? status(ofDiskPath: path) else { return standIn }
+    return status.kind == .link ? status.target : nil
   }
 
   private func requirePassable(_ path: String) throws(Errno) {
@@ -97,59 +136,67 @@ extension Kernel {
       return
     }
     guard status.kind == .folder else { throw .enotdir }
-    guard status.permissions.has(0o001) else { throw .eacces }
+    guard status.permissions.has(X_OK) else { throw .eacces }
   }
 
-  private func isHiddenByDisk(_ path: String) throws(Errno) -> Bool {
+  private func isHiddenByDisk(_ path: String) -> Bool {
     guard real.foldersOnDisk.contains(where: path.isInside) else { return false }
     guard (try? real.status(of: path)) != nil else { return true }
-    return try diskAnswer("stat", JSON(path)).value["folder"]?.boolean == false
+    return (try? status(ofDiskPath: path)).map { $0.kind != .folder } ?? false
   }
 
   // MARK: Opening
 
-  func open(_ path: String, in folder: Int, flags: Int) throws(Errno) -> OpenFile {
-    let location: Location = try locate(
-      path, in: folder, followsLink: !flags.has(OpenFlag.noFollow))
+  /// - Parameter permissions: Those of a new file.
+  func open(_ location: Location, flags: Int, permissions: Int = 0) throws(Errno) -> OpenFile {
+    if let file = location.file { return try file.reopened(flags: flags) }
     switch location.home {
     case .real: return try real.open(location.path, flags: flags, self)
     case .generated: return try GeneratedFiles(self).open(location.path, flags: flags)
     case .disk:
-      do { return try DiskFile(location, flags: flags, self) } catch {
+      do { return try DiskFile(location, flags: flags, permissions: permissions, self) } catch {
         return try standIn(for: location, after: error, flags: flags)
       }
     }
   }
 
   func status(of location: Location) throws(Errno) -> FileStatus {
+    if let file = location.file { return try file.status() }
     switch location.home {
     case .real: return try real.status(of: location.path)
-    case .generated:
-      return try GeneratedFiles(self).status(of: location.path, followsLink: location.followsLink)
+    case .generated: return try GeneratedFiles(self).status(of: location.path)
     case .disk:
       do { return try status(ofDiskPath: location.wirePath) } catch {
-        return try standIn(for: location, after: error, flags: OpenFlag.readOnly).status()
+        if error == .enoent, let target = StandIns.target(ofLink: location.path) {
+          return status(.link, permissions: 0o777, size: target.utf8.count)
+        }
+        return try standIn(for: location, after: error, flags: O_RDONLY).status()
       }
     }
   }
 
-  /// Makes the folders of a new name, if so far they only lead to real files, as `/etc` does.
-  func makeParentsIfShown(of location: Location) throws(Errno) {
-    let folders: [String] = location.path.pathNames.dropLast().reduce([]) {
-      $0 + [($0.last ?? "") + "/" + $1]
+  /// Makes the folders of a new name, if so far they are only shown, as `/etc` and `/run` are.
+  func makeParentsIfShown(of location: Location) {
+    makeFolderIfShown("/" + location.path.pathNames.dropLast().joined(separator: "/"))
+  }
+
+  func makeFolderIfShown(_ path: String) {
+    guard path != "/", StandIns(self).isFolder(path), (try? status(ofDiskPath: path)) == nil else {
+      return
     }
-    guard let parent = folders.last, !real.names(below: parent).isEmpty else { return }
-    for folder in folders { _ = try diskAnswer("mkdir", JSON(folder)) }
+    makeFolderIfShown("/" + path.pathNames.dropLast().joined(separator: "/"))
+    let mode: Int = FileStatus.Kind.folder.rawValue | StandIns.permissions(ofFolder: path)
+    _ = try? callDisk("mknod", JSON(path), JSON(mode), JSON(""))
   }
 
   /// A file that the node's disk lacks, but that every machine has, such as `/etc/hosts`.
   private func standIn(for location: Location, after error: Errno, flags: Int) throws(Errno)
     -> OpenFile
   {
-    guard error == .enoent, !flags.has(OpenFlag.accessMode) else { throw error }
-    if let file = GeneratedFiles(self).standIn(for: location.path) { return file }
+    guard error == .enoent, !flags.has(O_ACCMODE) else { throw error }
+    if let file = StandIns(self).file(at: location.path, flags: flags) { return file }
     guard let link = location.leavingLink else { throw error }
     let thing: String = "\(location.path) ('--real' can show it; \(link.lastName) links to it)"
-    throw lack(thing, .enoent, isListed: false)
+    throw lack(thing, .enoent, isRoutine: true)
   }
 }

@@ -3,36 +3,36 @@ import NocturneKit
 /// The pages of a file on the node's disk, while some process has mapped it.
 ///
 /// On Linux, a store to a shared mapping is in the page cache at once, and survives the process.
-/// Here, the stores go to the engine before each call on a file, and before each rest.
+/// Here, the stores go to the engine before each call on a file, and before each rest. The first
+/// store to a page faults, so a page that has had none costs nothing; see ``StoreWatch``.
 final class MappedCopy {
   let inode: Int
   let pages: any MemoryFile
-  /// The content that the engine has.
-  private let known: any MemoryFile
   /// Each mapping keeps its open file, and so its lock.
   fileprivate var holders: [(source: MappedSource, file: DiskFile, canStore: Bool)] = []
+  /// The bytes that the engine has of each page that has had a store, by the page's offset.
+  fileprivate var oldPages: [Int: Bytes] = [:]
 
-  /// The offsets of the pages that have had a store, whatever their bytes; see ``StoreWatch``.
-  var storedPages: Set<Int> = []
-
-  /// It reads the file at one instant, so that no other thread can change it meanwhile.
   init(of file: DiskFile) throws(Errno) {
-    let kernel: Kernel = file.kernel
-    try kernel.awaitDisk()
-    inode = file.inode
-    pages = try kernel.hardware.makeMemoryFile()
-    known = try kernel.hardware.makeMemoryFile()
-    let status: JSON = try kernel.askDisk([JSON("fstat"), file.handle]).result()
-    guard status["folder"]?.boolean == false else { throw .enodev }
-    let size: Int = status["size"]?.int ?? 0
-    guard size <= kernel.machine.memorySize else {
-      throw kernel.lack("a mapping of so large a file", .enomem)
+    let status: FileStatus = try file.status()
+    guard status.kind == .file else { throw .enodev }
+    guard status.space ?? 0 <= file.kernel.machine.memorySize else {
+      throw file.kernel.lack("a mapping of so large a file", .enomem)
     }
-    resize(to: size)
-    for offset in stride(from: 0, to: size, by: Kernel.maxTransfer) {
-      let call: [JSON] = [JSON("read"), file.handle, JSON(Kernel.maxTransfer), JSON(offset)]
-      let bytes: Bytes = try kernel.askDisk(call).result().bytesValue
-      if bytes.contains(where: { $0 != 0 }) { follow(bytes, at: offset) }
+    inode = status.inode
+    pages = try file.kernel.hardware.makeMemoryFile()
+    load(from: file)
+  }
+
+  /// Takes the content that the engine has.
+  func load(from file: DiskFile) {
+    guard let status = try? file.status() else { return }
+    let isNew: Bool = pages.size == 0
+    pages.resize(to: status.size)
+    for offset in stride(from: 0, to: status.space == 0 ? 0 : status.size, by: Kernel.maxTransfer) {
+      let call: [JSON] = [JSON("mread"), file.handle, JSON(Kernel.maxTransfer), JSON(offset)]
+      let bytes: Bytes = file.kernel.askDisk(call).value.bytesValue
+      if !isNew || bytes.contains(where: { $0 != 0 }) { pages.write(bytes, at: offset) }
     }
   }
 
@@ -44,34 +44,44 @@ final class MappedCopy {
     holders.append((source, file, isShared && file.isWritable))
   }
 
-  /// Repeats a write that the engine has made.
-  func follow(_ bytes: Bytes, at offset: Int) {
-    pages.write(bytes, at: offset)
-    known.write(bytes, at: offset)
-  }
-
-  func resize(to size: Int) {
-    pages.resize(to: size)
-    known.resize(to: size)
+  /// Call it before the first store to a page.
+  func noteStore(toPageAt offset: Int) {
+    if oldPages[offset] == nil { oldPages[offset] = pages.read(Layout.pageSize, at: offset) }
   }
 
   /// Returns whether there were any.
   fileprivate func sendStores() -> Bool {
+    defer { oldPages = [:] }
     guard let writer else { return false }
-    var changes: [Range<Int>] = pages.differences(from: known)
-    for start in storedPages.sorted() where !changes.contains(where: { $0.contains(start) }) {
-      changes.append((start..<start + Layout.pageSize).clamped(to: 0..<pages.size))
-    }
-    storedPages = []
-    for change in changes {
-      for offset in stride(from: change.lowerBound, to: change.upperBound, by: Kernel.maxTransfer) {
-        let bytes: Bytes = pages.read(
-          min(change.upperBound - offset, Kernel.maxTransfer), at: offset)
-        writer.kernel.askDisk([JSON("mwrite"), writer.handle, JSON(bytes: bytes), JSON(offset)])
-        known.write(bytes, at: offset)
+    var runs: [(offset: Int, bytes: Bytes)] = []
+    for (offset, old) in oldPages.sorted(by: { $0.key < $1.key }) {
+      let new: Bytes = pages.read(Layout.pageSize, at: offset)
+      // After a failed sync, only a store brings a page to the disk, even if it changes nothing.
+      let part: Range<Int> = writer.kernel.disk.hasHadIOError ? new.indices : new.change(from: old)
+      if part.isEmpty { continue }
+      let start: Int = offset + part.lowerBound
+      if let last = runs.indices.last, runs[last].offset + runs[last].bytes.count == start,
+        runs[last].bytes.count < Kernel.maxTransfer
+      {
+        runs[last].bytes += new[part]
+      } else {
+        runs.append((start, Bytes(new[part])))
       }
     }
-    return !changes.isEmpty
+    for (offset, bytes) in runs {
+      writer.kernel.askDisk([JSON("store"), writer.handle, JSON(bytes: bytes), JSON(offset)])
+    }
+    return !runs.isEmpty
+  }
+}
+
+extension [UInt8] {
+  /// The bytes from the first to the last one that differ.
+  fileprivate func change(from old: Bytes) -> Range<Int> {
+    guard count == old.count else { return indices }
+    if self == old { return 0..<0 }
+    let first: Int = indices.first { self[$0] != old[$0] } ?? 0
+    return first..<(indices.last { self[$0] != old[$0] } ?? 0) + 1
   }
 }
 
@@ -79,10 +89,15 @@ extension Kernel {
   /// Returns whether there were any.
   @discardableResult
   func sendMappedStores() -> Bool {
-    let count: Int = disk.copies.count { $0.sendStores() }
+    let changed: [MappedCopy] = disk.copies.filter { !$0.oldPages.isEmpty }
+    let count: Int = changed.count { $0.sendStores() }
     if count > 0 {
       engine.report(lack: "crashes between mapped stores that no system call separates")
-      for process in processes { process.memory.watch.renew() }
+    }
+    if !changed.isEmpty {
+      for process in processes where !process.memory.watch.openPages.isEmpty {
+        process.memory.watch.renew()
+      }
     }
     if disk.mayHaveUnusedCopies, !disk.copies.isEmpty { dropUnusedCopies() }
     return count > 0
@@ -90,9 +105,9 @@ extension Kernel {
 
   /// Now and then, lets a call after a store take time, so that a crash can come before the next.
   ///
-  /// Each look compares whole files. So the looks become ever rarer.
+  /// After each look, the next stores fault again. So the looks become ever rarer.
   func mayRestAfterStores() {
-    guard disk.copies.contains(where: { $0.writer != nil }),
+    guard disk.copies.contains(where: { !$0.oldPages.isEmpty }),
       scheduler.draw(below: 2 + disk.looks) == 0
     else { return }
     disk.looks += 1

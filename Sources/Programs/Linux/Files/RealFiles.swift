@@ -43,13 +43,6 @@ package final class RealFiles {
     path == program || path == executable || folders.contains(where: path.isInside)
   }
 
-  /// The names in a folder that lead towards real files.
-  func names(below folder: String) -> [String] {
-    let prefix: String = folder == "/" ? "/" : folder + "/"
-    return (folders + [program]).filter { $0.hasPrefix(prefix) }
-      .map { String($0.dropFirst(prefix.count).prefix { $0 != "/" }) }.withoutDuplicates
-  }
-
   /// The place on the host of a path that the program sees.
   package func hostPath(of path: String) -> String {
     path == program && path.isInside(LinuxBinary.programFolder) ? executable : path
@@ -61,14 +54,15 @@ package final class RealFiles {
     let result = Result { () throws(Errno) -> FileStatus in
       var status: FileStatus = try hardware.status(ofReal: hostPath(of: path))
       guard [.file, .folder, .link].contains(status.kind) else { throw .enoent }
-      if hostPath(of: path) == executable || ownFolders.contains(where: path.isInside) {
-        status.permissions = status.permissions.has(0o100) ? 0o755 : 0o644
-        status.modified = 0
+      let isOwn: Bool =
+        hostPath(of: path) == executable || ownFolders.contains(where: path.isInside)
+      if isOwn { status.permissions = status.permissions.has(0o100) ? 0o755 : 0o644 }
+      if isOwn || status.kind != .file {
+        status = FileStatus(status.kind, permissions: status.permissions, size: status.size)
       }
       if status.kind == .folder { status.size = Layout.pageSize }
-      if status.kind != .file { status.modified = 0 }
-      status.volume = 2
-      status.inode = 1 + Int(Fingerprint.hash64(Bytes(path.utf8), seed: 0) >> 16)
+      status.volume = .real
+      status.inode = path.inode
       return status
     }
     statuses[path] = result
@@ -86,14 +80,14 @@ package final class RealFiles {
   }
 
   func open(_ path: String, flags: Int, _ kernel: Kernel) throws(Errno) -> RealFile {
-    let changes: Bool = flags.has(OpenFlag.accessMode | OpenFlag.truncate)
+    let changes: Bool = flags.has(O_ACCMODE | O_TRUNC)
     let status: FileStatus
     do { status = try self.status(of: path) } catch {
-      throw error == .enoent && flags.has(OpenFlag.create) ? .erofs : error
+      throw error == .enoent && flags.has(O_CREAT) ? .erofs : error
     }
-    if flags.has(OpenFlag.create), flags.has(OpenFlag.exclusive) { throw .eexist }
-    if flags.has(OpenFlag.folder), status.kind != .folder { throw .enotdir }
-    if status.kind == .link, !flags.has(OpenFlag.pathOnly) { throw .eloop }
+    if flags.has(O_CREAT), flags.has(O_EXCL) { throw .eexist }
+    if flags.has(O_DIRECTORY), status.kind != .folder { throw .enotdir }
+    if status.kind == .link, !flags.has(O_PATH) { throw .eloop }
     if changes { throw status.kind == .folder ? .eisdir : .erofs }
     guard status.permissions.has(0o004) else { throw .eacces }
     // An interpreter reads its code, where other programs map theirs.
@@ -108,7 +102,9 @@ package final class RealFiles {
 
   func entries(of folder: String) throws(Errno) -> [SeekableFile.Entry] {
     try hardware.names(inReal: folder).sorted().compactMap { name in
-      (try? status(of: folder + "/" + name)).map { SeekableFile.Entry(name: name, status: $0) }
+      (try? status(of: folder + "/" + name)).map {
+        SeekableFile.Entry(name: name, inode: $0.inode, kind: $0.kind)
+      }
     }
   }
 
@@ -146,6 +142,10 @@ final class RealFile: SeekableFile {
   }
 
   override func status() throws(Errno) -> FileStatus { try kernel.real.status(of: path) }
+
+  override func reopened(flags: Int) throws(Errno) -> OpenFile {
+    try kernel.real.open(path, flags: flags, kernel)
+  }
 
   override func entries() throws(Errno) -> [Entry] {
     guard source == nil else { throw .enotdir }

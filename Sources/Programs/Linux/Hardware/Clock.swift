@@ -13,11 +13,10 @@ final class Clock {
       .wall, .monotonic, .processor, .processor, .monotonic, .wall, .monotonic, .monotonic,
     ]
 
-    init(number: Int) throws(Errno) {
-      let atomicTime: Int = 11
-      switch number {
-      case Self.all.indices: self = Self.all[number]
-      case atomicTime: self = .wall
+    init(id: Int) throws(Errno) {
+      switch id {
+      case Self.all.indices: self = Self.all[id]
+      case CLOCK_TAI: self = .wall
       case ..<0: self = .processor
       default: throw .einval
       }
@@ -54,6 +53,11 @@ final class Clock {
   /// The monotonic time, without a reading.
   var now: Int { monotonicStart + fraction }
 
+  /// The time that the engine gives a change of a file.
+  var timeOfFiles: Int { wallStart }
+  /// The wall clock's reading when the monotonic one was zero. It changes when that clock jumps.
+  var bootTime: Int { wallStart - monotonicStart }
+
   func set(wallMicroseconds wall: Int, monotonicMicroseconds monotonic: Int) {
     let start: Int = min(monotonic, Self.maxMicroseconds) * Nanoseconds.microsecond
     if start > monotonicStart {
@@ -79,12 +83,17 @@ final class Clock {
   func read(_ kind: Kind) -> Int {
     if kind == .processor { return processorTime }
     hardware[clockWord: Word.fraction] = fraction + 1
-    return start(of: kind) + fraction
+    return peek(kind)
   }
 
-  /// The monotonic time at which a clock will show this time.
-  func deadline(at time: Int, of kind: Kind) -> Int {
-    max(time - start(of: kind), 0) + monotonicStart
+  /// The time of a clock, without a reading.
+  func peek(_ kind: Kind) -> Int { kind == .processor ? processorTime : start(of: kind) + fraction }
+
+  /// The monotonic time of a deadline, unless its clock jumps before; `Int.max` if there is none.
+  func monotonicTime(of deadline: Deadline) -> Int {
+    if deadline.clock == .monotonic { return deadline.time }
+    let rest: Int = max(deadline.time - start(of: deadline.clock), 0)
+    return monotonicStart + min(rest, .max - monotonicStart)
   }
 
   /// Lets the vDSO read again. Returns whether it had used up its readings.
@@ -94,19 +103,38 @@ final class Clock {
   }
 }
 
-extension [UInt8] {
-  /// A `timespec`, or with the unit of a microsecond a `timeval`.
-  init(time: Int, unit: Int = 1) {
-    self.init(words: [time / Nanoseconds.second, time % Nanoseconds.second / unit])
+/// The end of a wait, as a time of some clock. So it follows each jump of that clock.
+struct Deadline: Equatable {
+  static let never: Deadline = Deadline(.max, on: .monotonic)
+
+  let time: Int
+  let clock: Clock.Kind
+
+  init(_ time: Int, on clock: Clock.Kind) {
+    self.time = time
+    self.clock = clock
   }
 }
 
-extension Memory {
-  /// Reads a `timespec`, or with the unit of a microsecond a `timeval`.
-  func time(at address: Int, unit: Int = 1) throws(Errno) -> Int {
-    let parts: [Int] = try words(2, at: address)
-    guard parts[0] >= 0, 0..<Nanoseconds.second / unit ~= parts[1] else { throw .einval }
+extension Timespec {
+  /// With the unit of a microsecond, it is a `timeval`.
+  init(_ nanoseconds: Int, unit: Int = 1) {
+    let (seconds, rest): (Int, Int) = nanoseconds.quotientAndRemainder(
+      dividingBy: Nanoseconds.second)
+    self.init(
+      tv_sec: seconds - (rest < 0 ? 1 : 0),
+      tv_nsec: (rest + (rest < 0 ? Nanoseconds.second : 0)) / unit)
+  }
+
+  /// The time of a file, which may lie before 1970.
+  var nanoseconds: Int {
+    min(max(tv_sec, -(1 << 31)), 9_000_000_000) * Nanoseconds.second + tv_nsec
+  }
+
+  /// The nanoseconds of a wait. With the unit of a microsecond, it reads a `timeval`.
+  func duration(unit: Int = 1) throws(Errno) -> Int {
+    guard tv_sec >= 0, 0..<Nanoseconds.second / unit ~= tv_nsec else { throw .einval }
     let maxSeconds: Int = 5_000_000_000
-    return min(parts[0], maxSeconds) * Nanoseconds.second + parts[1] * unit
+    return min(tv_sec, maxSeconds) * Nanoseconds.second + tv_nsec * unit
   }
 }

@@ -26,8 +26,8 @@ package protocol AddressSpace: AnyObject {
   func protect(_ range: Range<Int>, as protection: Int) throws(Errno)
   /// Moves or resizes a mapping.
   func move(_ old: Range<Int>, to new: Range<Int>) throws(Errno)
-  /// Forgets the changes of private pages.
-  func discard(_ range: Range<Int>)
+  /// Forgets the changes of private pages. Shared ones can become zeros too.
+  func discard(_ range: Range<Int>, evenIfShared: Bool)
   /// The pages of a range that have ever been used. Only a debugger may ask.
   func usedPages(in range: Range<Int>) -> [Int]
   /// Runs a thread until it stops. No system call of it is performed.
@@ -51,8 +51,6 @@ package protocol HostFile: AnyObject {
 package protocol MemoryFile: HostFile {
   func write(_ bytes: Bytes, at offset: Int)
   func resize(to size: Int)
-  /// The runs of pages that differ from those of another file of the same size.
-  func differences(from other: any MemoryFile) -> [Range<Int>]
 }
 
 /// All that the kernel needs from the real machine.

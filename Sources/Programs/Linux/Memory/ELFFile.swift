@@ -13,11 +13,13 @@ package struct ELFFile {
     package static let size: Int = 56
 
     package let kind: Kind?
-    package let protection: Int
+    let protection: Int
     package let offset: Int
     package let address: Int
     package let fileSize: Int
     let memorySize: Int
+
+    package var isExecutable: Bool { protection.has(PROT_EXEC) }
 
     fileprivate init(_ entry: Bytes) {
       kind = Kind(rawValue: entry.int32(at: 0))

@@ -63,15 +63,12 @@ extension Kernel {
 
   /// Starts the node's own program.
   func startProgram() {
-    attempt.usedAnswers = 0
     do {
+      let arguments: [String] = [real.program] + machine.arguments
       try execute(
-        real.program, arguments: [real.program] + machine.arguments,
-        environment: machine.environment
-      )
+        locate(real.program, in: AT_FDCWD), as: real.program, arguments, machine.environment)
       current.endAttempt()
     } catch {
-      if error == .blocked { return }
       let reason: String =
         error == .enoexec
         ? "which is neither a script with '#!' nor a program for x86-64"
@@ -80,20 +77,43 @@ extension Kernel {
     }
   }
 
-  /// `execve`. The program gets a new address space, so a child of `vfork` leaves its parent's.
-  func execute(_ path: String, arguments given: [String], environment: [String]) throws(Errno) {
+  func sysExecve(path: Int, arguments: Int, environment: Int) throws(Errno) -> Int {
+    try sysExecveat(
+      folder: AT_FDCWD, path: path, arguments: arguments, environment: environment, flags: 0)
+  }
+
+  func sysExecveat(folder: Int, path: Int, arguments: Int, environment: Int, flags: Int)
+    throws(Errno) -> Int
+  {
+    try require(flags, among: AT_EMPTY_PATH | AT_SYMLINK_NOFOLLOW)
+    var name: String = try memory.string(at: path)
+    if folder != AT_FDCWD, !name.hasPrefix("/") {
+      name = "/dev/fd/\(folder)" + (name.isEmpty ? "" : "/" + name)
+    }
+    try execute(
+      locate(at: path, in: folder, flags: flags), as: name, memory.strings(at: arguments),
+      memory.strings(at: environment))
+    return 0
+  }
+
+  /// The program gets a new address space, so a child of `vfork` leaves its parent's.
+  private func execute(
+    _ location: Location, as path: String, _ given: [String], _ environment: [String]
+  )
+    throws(Errno)
+  {
     var arguments: [String] = given
     var next: String = path
-    var source: MappedSource = try executable(at: next)
+    var source: MappedSource = try executable(at: location)
     for _ in 0..<Self.maxScriptDepth {
       guard let words = Self.interpreter(ofScript: source.file) else { break }
       arguments = words + [next] + arguments.dropFirst()
       next = words[0]
-      source = try executable(at: next)
+      source = try interpreter(at: next)
     }
     let program: Image = try Image(source)
     var linker: Image?
-    if let path = program.elf.interpreter { linker = try Image(executable(at: path)) }
+    if let path = program.elf.interpreter { linker = try Image(interpreter(at: path)) }
     let new: Memory = Memory(try hardware.makeAddressSpace())
     let registers: Registers
     do { registers = try load(program, linker, into: new, [[path], arguments, environment]) } catch
@@ -103,22 +123,27 @@ extension Kernel {
     }
     replaceMemory(by: new)
     process.arguments = arguments
-    current.name = String(path.split(separator: "/").last ?? "")
+    process.environment = environment
+    process.hasExecuted = true
+    current.rename(to: path.lastName.guestBytes)
     current.registers = registers
   }
 
-  /// The files of the node's disk have no modes, so each of them may be executed.
-  private func executable(at path: String) throws(Errno) -> MappedSource {
+  private func interpreter(at path: String) throws(Errno) -> MappedSource {
     attempt.executable = path
-    let file: OpenFile = try open(path, in: PathFlag.currentFolder, flags: OpenFlag.readOnly)
-    let status: FileStatus = try file.status()
-    let isAllowed: Bool =
-      status.kind == .file && (file is DiskFile || status.permissions.has(0o111))
-    let source: MappedSource? = isAllowed ? try file.mappedSource(isShared: false) : nil
-    try file.closeInCall()
-    guard let source else { throw .eacces }
-    real.noteLoading(of: source.path)
-    return source
+    return try executable(at: locate(path, in: AT_FDCWD))
+  }
+
+  private func executable(at location: Location) throws(Errno) -> MappedSource {
+    let file: OpenFile = try open(location, flags: location.home == .disk ? O_PATH : O_RDONLY)
+    return try file.whileRetained { () throws(Errno) in
+      let status: FileStatus = try file.status()
+      guard status.kind == .file, allows(status, X_OK),
+        let source = try file.mappedSource(isShared: false)
+      else { throw .eacces }
+      real.noteLoading(of: source.path)
+      return source
+    }
   }
 
   /// The program of a line such as `#!/bin/sh -e`, and its one argument.
@@ -133,13 +158,14 @@ extension Kernel {
   private func replaceMemory(by new: Memory) {
     for thread in process.threads where thread !== current { end(thread) }
     memory.space.saveVectors()
+    sendMappedStores()
     leaveMemory(process)
     process.memory = new
     closeDescriptors(of: process) { _, closesOnExec in closesOnExec }
-    deleteTimers(of: process) { $0 != Self.alarmTimer }
-    process.completions = [:]
+    deleteTimers(of: process) { $0 >= 0 }
+    process.requests = OrderedMap()
     process.actions = process.actions.map {
-      $0.handler == SignalAction.ignored ? SignalAction(handler: $0.handler) : SignalAction()
+      Sigaction(sa_handler: $0.sa_handler == SIG_IGN ? SIG_IGN : SIG_DFL)
     }
     current.context.vectors = []
     current.exitAddress = 0
@@ -153,10 +179,10 @@ extension Kernel {
   {
     // As on Linux, each start has other addresses. Programs take them as seeds.
     func shift() -> Int { scheduler.draw(below: 1 << 12) * Self.imageAlignment }
-    let readWrite: Int = Protection.read | Protection.write
+    let readWrite: Int = PROT_READ | PROT_WRITE
     let top: Int = Layout.stackTop - shift()
-    memory.stack = top - Layout.stackSize..<top
-    memory.mappingsEnd = memory.stack.lowerBound - Self.imageAlignment - shift()
+    memory.stack = top - process.limits.stackSize..<top
+    memory.mappingsEnd = top - Layout.maxStackSize - Self.imageAlignment - shift()
     memory.executable = program.source.path
     try memory.map(Region(range: memory.stack, protection: readWrite))
     let base: Int = program.elf.isMovable ? Layout.programBase + shift() : 0
@@ -175,7 +201,7 @@ extension Kernel {
       (.segmentCount, program.elf.segments.count), (.pageSize, Layout.pageSize),
       (.linkerBase, linkerBase), (.entry, base + program.elf.entry), (.user, machine.userID),
       (.effectiveUser, machine.userID), (.group, machine.userID), (.effectiveGroup, machine.userID),
-      (.ticksPerSecond, 100), (.isSecure, 0), (.minSignalStack, Self.minSignalStack),
+      (.ticksPerSecond, 100), (.isSecure, 0), (.minSignalStack, MINSIGSTKSZ),
     ]
     var registers: Registers = Registers()
     registers[.rsp] = try fillStack(of: memory, texts, facts)
@@ -187,7 +213,7 @@ extension Kernel {
     let file: any MemoryFile = try hardware.makeMemoryFile()
     file.write(VDSO.image(of: hardware.clockFunctions), at: 0)
     let range: Range<Int> = try memory.freeRange(Layout.pageSize)
-    let protection: Int = Protection.read | Protection.execute
+    let protection: Int = PROT_READ | PROT_EXEC
     try memory.map(
       Region(range: range, protection: protection, source: MappedSource(VDSO.name, file)))
     return range.lowerBound

@@ -13,7 +13,16 @@ extension Memory {
 
   /// Reads as many of the bytes as are there.
   package func readPrefix(_ count: Int, at address: Int) -> Bytes {
-    (try? read(reach(from: address, upTo: count, Protection.read), at: address)) ?? []
+    (try? read(reach(from: address, upTo: count, PROT_READ), at: address)) ?? []
+  }
+
+  func load<Value: Structure>(_: Value.Type = Value.self, at address: Int) throws(Errno) -> Value {
+    Value(bytes: try read(Value.size, at: address))
+  }
+
+  func load<Value: Structure>(_ count: Int, at address: Int) throws(Errno) -> [Value] {
+    let bytes: Bytes = try read(count * Value.size, at: address)
+    return (0..<count).map { Value(bytes: Bytes(bytes[$0 * Value.size..<($0 + 1) * Value.size])) }
   }
 
   func words(_ count: Int, at address: Int) throws(Errno) -> [Int] {
@@ -66,6 +75,11 @@ extension Memory {
   }
 
   @discardableResult
+  func store(_ value: some Structure, at address: Int) throws(Errno) -> Int {
+    try store(value.bytes, at: address)
+  }
+
+  @discardableResult
   func store(words: [Int], at address: Int) throws(Errno) -> Int {
     try store(Bytes(words: words), at: address)
   }
@@ -76,17 +90,19 @@ extension Memory {
   }
 
   /// Does nothing for a null pointer.
-  func storeIfWanted(_ bytes: Bytes, at address: Int) throws(Errno) {
-    if address != 0 { try store(bytes, at: address) }
+  @discardableResult
+  func storeIfWanted(_ bytes: Bytes, at address: Int) throws(Errno) -> Int {
+    address == 0 ? 0 : try store(bytes, at: address)
   }
 
   /// Stores as much of a value as fits, and replaces the size of the buffer by that of the value.
-  func store(_ bytes: Bytes, at address: Int, sizeAt size: Int) throws(Errno) {
-    if address == 0 { return }
+  @discardableResult
+  func store(_ bytes: Bytes, at address: Int, sizeAt size: Int) throws(Errno) -> Int {
+    if address == 0 { return 0 }
     let room: Int = try int32(at: size)
     guard room >= 0 else { throw .einval }
     try store(Bytes(bytes.prefix(room)), at: address)
-    try store(int32: bytes.count, at: size)
+    return try store(int32: bytes.count, at: size)
   }
 }
 

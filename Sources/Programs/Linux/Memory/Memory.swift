@@ -13,6 +13,8 @@ package final class Memory {
   /// New mappings go into the highest gap below this address.
   var mappingsEnd: Int = Layout.stackTop
   var watch: StoreWatch = StoreWatch()
+  /// Whether it has ever had a file of the node's disk.
+  private(set) var hasMappedDisk: Bool = false
 
   init(_ space: any AddressSpace) { self.space = space }
 
@@ -24,7 +26,11 @@ package final class Memory {
     copy.heap = heap
     copy.stack = stack
     copy.mappingsEnd = mappingsEnd
-    copy.watch.hasBegun = watch.hasBegun
+    copy.hasMappedDisk = hasMappedDisk
+    for region in regions {
+      if region.isWipedInChild { copy.space.discard(region.range, evenIfShared: false) }
+      if !region.isInherited { copy.unmap(region.range) }
+    }
     return copy
   }
 
@@ -34,6 +40,14 @@ package final class Memory {
   }
 
   // MARK: Looking up
+
+  var size: Int { regions.reduce(0) { $0 + $1.range.count } }
+
+  /// A low estimate: its code and its heap. The pages that it really uses depend on the host.
+  var residentSize: Int {
+    regions.filter { $0.isExecutable && $0.source != nil || $0.range.overlaps(heap) }
+      .reduce(0) { $0 + $1.range.count }
+  }
 
   /// The index of the first region that ends after an address.
   private func index(after address: Int) -> Int {
@@ -102,8 +116,13 @@ package final class Memory {
         merged.append(region)
       }
     }
+    precondition(
+      zip(merged, merged.dropFirst()).allSatisfy { $0.range.upperBound <= $1.range.lowerBound },
+      "two mappings overlap")
     regions.replaceSubrange(old.indices, with: merged)
-    if new.contains(where: { $0.source?.copy != nil }) { watch.renew() }
+    guard new.contains(where: { $0.source?.copy != nil }) else { return }
+    hasMappedDisk = true
+    watch.renew()
   }
 
   func map(_ region: Region) throws(Errno) {
@@ -111,6 +130,23 @@ package final class Memory {
     guard region.range.upperBound <= Layout.end else { throw .enomem }
     try space.map(region)
     replace(region.range, by: [region])
+  }
+
+  /// Changes what the host need not know of the regions in a range.
+  func change(_ range: Range<Int>, _ change: (inout Region) -> Void) {
+    var parts: [Region] = regions(in: range)
+    for index in parts.indices { change(&parts[index]) }
+    replace(range, by: parts)
+  }
+
+  /// Lets the first thread's stack have a size, if the addresses below it are free.
+  func growStack(to size: Int) {
+    let start: Int = stack.upperBound - size
+    guard start < stack.lowerBound, isFree(start..<stack.lowerBound),
+      let old = region(at: stack.lowerBound),
+      (try? map(old.with(range: start..<stack.lowerBound))) != nil
+    else { return }
+    stack = start..<stack.upperBound
   }
 
   func unmap(_ range: Range<Int>) {
@@ -125,7 +161,7 @@ package final class Memory {
     if parts.allSatisfy({ $0.protection == protection }) { return }
     for index in parts.indices {
       let isReadOnly: Bool = parts[index].isShared && parts[index].source?.isWritable == false
-      if isReadOnly, protection.has(Protection.write) { throw .eacces }
+      if isReadOnly, protection.has(PROT_WRITE) { throw .eacces }
       parts[index].protection = protection
     }
     try space.protect(range, as: protection)
@@ -135,11 +171,9 @@ package final class Memory {
   /// - Parameter old: A part of one region.
   func move(_ old: Region, to range: Range<Int>) throws(Errno) {
     // The host moves only pages with one protection.
-    if watch.hasBegun { try space.protect(old.range, as: old.protection) }
+    if old.source?.copy != nil { try space.protect(old.range, as: old.protection) }
     try space.move(old.range, to: range)
-    var moved: Region = old
-    moved.range = range
     replace(old.range, by: [])
-    replace(range, by: [moved])
+    replace(range, by: [old.with(range: range)])
   }
 }

@@ -25,13 +25,27 @@ package struct Region {
   package var source: MappedSource?
   /// The place of its first byte in the file.
   package var offset: Int = 0
+  /// What a child of `fork` gets of it.
+  var isInherited: Bool = true
+  var isWipedInChild: Bool = false
+
+  static let allRights: Int = PROT_READ | PROT_WRITE | PROT_EXEC
+
+  package var isReadable: Bool { protection.has(PROT_READ) }
+  package var isWritable: Bool { protection.has(PROT_WRITE) }
+  package var isExecutable: Bool { protection.has(PROT_EXEC) }
+
+  func with(range: Range<Int>) -> Region {
+    var moved: Region = self
+    moved.range = range
+    return moved
+  }
 
   package func offset(of address: Int) -> Int { offset + address - range.lowerBound }
 
   /// - Precondition: The ranges overlap.
   func clamped(to other: Range<Int>) -> Region {
-    var part: Region = self
-    part.range = range.clamped(to: other)
+    var part: Region = with(range: range.clamped(to: other))
     part.offset = source == nil ? 0 : offset(of: part.range.lowerBound)
     return part
   }
@@ -39,6 +53,7 @@ package struct Region {
   func isContinued(by next: Region) -> Bool {
     range.upperBound == next.range.lowerBound && protection == next.protection
       && isShared == next.isShared && source === next.source
+      && isInherited == next.isInherited && isWipedInChild == next.isWipedInChild
       && (source == nil || offset(of: range.upperBound) == next.offset)
   }
 }

@@ -52,9 +52,9 @@ enum VDSO {
     let dynamic: Bytes = Bytes(words: tags.flatMap { [$0.rawValue, $1] })
     var image: Bytes = ELFFile.header(.movable, segmentCount: 2)
     image += ELFFile.Segment.entry(
-      .load, Protection.read | Protection.execute, offset: 0, address: 0, size: Layout.pageSize)
+      .load, PROT_READ | PROT_EXEC, offset: 0, address: 0, size: Layout.pageSize)
     image += ELFFile.Segment.entry(
-      .dynamic, Protection.read, offset: dynamicOffset, address: dynamicOffset, size: dynamic.count)
+      .dynamic, PROT_READ, offset: dynamicOffset, address: dynamicOffset, size: dynamic.count)
     let parts: [(Int, Bytes)] = [
       (dynamicOffset, dynamic), (hashOffset, Bytes(hash, size: 4)), (versionsOffset, versions),
       (symbolVersionsOffset, Bytes([0] + functions.map { _ in 2 }, size: 2)),

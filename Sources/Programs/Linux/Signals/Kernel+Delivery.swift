@@ -8,15 +8,15 @@ extension GuestThread {
     let own: [Int] = signals.pending.map(\.signal).filter { accepts(self, $0) }
     // As on Linux, a signal for the process goes to its first thread that does not block it.
     let shared: [Int] = process.pendingSignals.map(\.signal).filter { signal in
-      process.threads.first { accepts($0, signal) } === self
+      signal == SIGKILL || process.threads.first { accepts($0, signal) } === self
     }
     return own.first(where: Signal.faults.contains) ?? own.min() ?? shared.min()
   }
 
   var restartsAfterSignal: Bool {
     guard let signal = nextSignal else { return false }
-    let action: SignalAction = process.actions[signal]
-    return action.flags.has(SignalAction.restartsCalls) || action.ignores(signal)
+    let action: Sigaction = process.actions[signal]
+    return action.sa_flags.has(SA_RESTART) || action.ignores(signal)
   }
 
   var pendingSet: Int {
@@ -35,11 +35,23 @@ extension GuestThread {
 
   var isOnSignalStack: Bool { signals.stack.contains(registers[.rsp].bounded - 1) }
 
-  /// A `stack_t`.
-  var signalStackWords: [Int] {
-    let state: Int =
-      signals.stack.isEmpty ? SignalFrame.stackIsOff : isOnSignalStack ? SignalFrame.isOnStack : 0
-    return [signals.stack.lowerBound, state, signals.stack.count]
+  var signalStack: SignalStack {
+    SignalStack(
+      ss_sp: signals.stack.lowerBound,
+      ss_flags: narrow(signals.stack.isEmpty ? SS_DISABLE : isOnSignalStack ? SS_ONSTACK : 0),
+      ss_size: signals.stack.count)
+  }
+}
+
+extension GuestProcess {
+  /// Removes pending signals, also those of its threads. Returns whether there were any.
+  @discardableResult
+  func discardSignals(where isDiscarded: (SignalInfo) -> Bool) -> Bool {
+    let hasAny: Bool = (pendingSignals + threads.flatMap(\.signals.pending)).contains(
+      where: isDiscarded)
+    pendingSignals.removeAll(where: isDiscarded)
+    for thread in threads { thread.signals.pending.removeAll(where: isDiscarded) }
+    return hasAny
   }
 }
 
@@ -59,8 +71,6 @@ package enum SignalFrame {
   static let usedVectorsSize: Int = 416
   /// The bytes below the stack pointer that a function may use.
   package static let redZone: Int = 128
-  static let isOnStack: Int = 1
-  static let stackIsOff: Int = 2
 
   package static func restore(_ registers: inout Registers, from frame: Bytes) {
     for (index, register) in registerOrder.enumerated() {
@@ -75,6 +85,10 @@ extension Kernel {
 
   func send(_ info: SignalInfo, to target: GuestProcess, thread: GuestThread? = nil) {
     guard Signal.all ~= info.signal, let receiver = thread ?? target.threads.first else { return }
+    if info.signal == SIGCONT || info.signal == SIGKILL {
+      resume(target, tellsParent: info.signal == SIGCONT)
+    }
+    if Signal.stopping ~= info.signal { target.discardSignals { $0.signal == SIGCONT } }
     let isBlocked: Bool = receiver.signals.mask.has(Signal.set(of: info.signal))
     if !isBlocked, target.actions[info.signal].ignores(info.signal) { return }
     let queue: [SignalInfo] = thread?.signals.pending ?? target.pendingSignals
@@ -89,8 +103,30 @@ extension Kernel {
     if thread?.wait?.endsAtSignal == true { thread?.wake() }
     wakeForSignals(target)
     for file in target.descriptors.files where file is SignalFile {
-      file.changed(PollEvent.readable)
+      file.changed(POLLIN)
     }
+  }
+
+  private func resume(_ target: GuestProcess, tellsParent: Bool) {
+    target.discardSignals { Signal.stopping ~= $0.signal }
+    guard target.stopSignal.take() != nil else { return }
+    for thread in target.threads where thread.wait == .stopped { thread.wake() }
+    target.change = tellsParent ? .continued : nil
+    if tellsParent { tellParent(of: target) }
+  }
+
+  /// Takes a signal that the current thread ignores, or that stops its process. A call then goes on
+  /// waiting. Returns false for any other signal.
+  func takeWithoutInterrupting(_ signal: Int) -> Bool {
+    let action: Sigaction = process.actions[signal]
+    guard action.ignores(signal) || action.stops(signal) else { return false }
+    _ = current.takeSignal(among: Signal.set(of: signal))
+    if action.stops(signal), process.stopSignal == nil {
+      process.stopSignal = signal
+      process.change = .stopped(signal: signal)
+      tellParent(of: process)
+    }
+    return true
   }
 
   /// Lets each thread of a process look whether a pending signal is now its own.
@@ -115,17 +151,17 @@ extension Kernel {
     if thread.signals.maskAfterCall != nil, thread.registers[.rax] != -Errno.eintr.rawValue {
       restoreMask()
     }
-    while thread.wait == nil, ending == nil, let signal = thread.nextSignal,
-      let info = thread.takeSignal(among: Signal.set(of: signal))
+    while thread.wait == nil, ending == nil, process.stopSignal == nil,
+      let signal = thread.nextSignal
     {
-      let action: SignalAction = process.actions[signal]
-      if action.ignores(signal) { continue }
-      if action.handler != SignalAction.standard {
+      guard !takeWithoutInterrupting(signal),
+        let info = thread.takeSignal(among: Signal.set(of: signal))
+      else { continue }
+      let action: Sigaction = process.actions[signal]
+      if action.sa_handler != SIG_DFL {
         do { try enterHandler(action, info) } catch {
-          end(process, status: Signal.segmentationFault)
+          end(process, status: SIGSEGV)
         }
-      } else if Signal.stopping ~= signal {
-        engine.report(lack: "a way to stop a process")
       } else {
         end(process, status: signal)
       }
@@ -139,10 +175,10 @@ extension Kernel {
     wakeForSignals(process)
   }
 
-  private func enterHandler(_ action: SignalAction, _ info: SignalInfo) throws(Errno) {
+  private func enterHandler(_ action: Sigaction, _ info: SignalInfo) throws(Errno) {
     let thread: GuestThread = current
     let changesStack: Bool =
-      action.flags.has(SignalAction.usesOtherStack) && !thread.signals.stack.isEmpty
+      action.sa_flags.has(SA_ONSTACK) && !thread.signals.stack.isEmpty
       && !thread.isOnSignalStack
     let top: Int =
       changesStack
@@ -150,39 +186,41 @@ extension Kernel {
     let vectors: Int = (top - SignalFrame.vectorsSize) & -64
     let frame: Int = vectors - SignalFrame.vectorsOffset
     memory.space.saveVectors()
-    let faultAddress: Int = Signal.faults.contains(info.signal) ? info.details.number(at: 0) : 0
+    let faultAddress: Int = Signal.faults.contains(info.signal) ? info.address : 0
     let context: [Int] =
-      [0, 0] + thread.signalStackWords + SignalFrame.registerOrder.map { thread.registers[$0] }
+      [0, 0] + thread.signalStack.bytes.words
+      + SignalFrame.registerOrder.map { thread.registers[$0] }
       + [thread.registers[.cs], 0, 0, 0, faultAddress, vectors]
     var bytes: Bytes = Bytes(words: context).resized(to: SignalFrame.maskOffset)
     bytes += Bytes(words: [thread.signals.maskAfterCall.take() ?? thread.signals.mask]) + info.bytes
     bytes = bytes.resized(to: SignalFrame.vectorsOffset)
     bytes += thread.context.vectors.resized(to: SignalFrame.usedVectorsSize)
-    try memory.store(Bytes(words: [action.restorer]) + bytes, at: (frame - 8).bounded)
+    try memory.store(Bytes(words: [action.sa_restorer]) + bytes, at: (frame - 8).bounded)
     thread.signals.savedVectors[frame] = thread.context.vectors
     thread.context.vectors = []
     thread.context.loopLength = nil
-    thread.registers[.rip] = action.handler.bounded
+    thread.registers[.rip] = action.sa_handler.bounded
     thread.registers[.rsp] = frame - 8
     thread.registers[.rax] = 0
     thread.registers[.rdi] = info.signal
     thread.registers[.rsi] = frame + SignalFrame.infoOffset
     thread.registers[.rdx] = frame
     thread.registers[.flags] = Registers.fixedFlags
-    let own: Int = action.flags.has(SignalAction.staysUnblocked) ? 0 : Signal.set(of: info.signal)
-    thread.signals.mask |= action.mask | own
-    if action.flags.has(SignalAction.resetsHandler) {
-      process.actions[info.signal].handler = SignalAction.standard
+    let own: Int = action.sa_flags.has(SA_NODEFER) ? 0 : Signal.set(of: info.signal)
+    thread.signals.mask |= action.sa_mask | own
+    if action.sa_flags.has(SA_RESETHAND) {
+      process.actions[info.signal].sa_handler = SIG_DFL
     }
     wakeForSignals(process)
   }
 
-  /// `rt_sigreturn`. The handler may have changed the context in its frame.
-  func leaveHandler() -> Int {
+  /// The handler may have changed the context in its frame.
+  func sysSigreturn() -> Int {
     let thread: GuestThread = current
+    thread.lastFault = nil
     let frame: Int = thread.registers[.rsp].bounded
     guard let context = try? memory.read(SignalFrame.infoOffset, at: frame) else {
-      force(SignalInfo(Signal.segmentationFault, from: nil))
+      force(SignalInfo(SIGSEGV, from: nil))
       return 0
     }
     memory.space.saveVectors()

@@ -1,60 +1,113 @@
 // The calls on signals.
 extension Kernel {
-  func signalCall(_ kind: SystemCall, _ call: Call) throws(Errno) -> Int? {
-    let sender: [Int] = [process.id, machine.userID]
-    switch kind {
-    case .rtSigreturn:
-      current.lastFault = nil
-      return leaveHandler()
-    case .rtSigaction: try changeAction(call)
-    case .rtSigprocmask: try changeMask(call)
-    case .rtSigpending:
-      try memory.store(words: [current.pendingSet & current.signals.mask], at: call[0])
-    case .sigaltstack: try changeSignalStack(newAt: call[0], oldAt: call[1])
-    case .rtSigsuspend:
-      try useMaskDuringCall(at: max(call[0], 1))
-      try wait(for: .time)
-    case .rtSigtimedwait:
-      guard let info = current.takeSignal(among: try memory.word(at: call[0]) & ~Signal.unblockable)
-      else {
-        try wait(for: .time, until: deadline(at: call[2]))
-        throw .eagain
-      }
-      try memory.storeIfWanted(info.bytes, at: call[1])
-      return info.signal
-    case .kill:
-      let targets: [GuestProcess] = processes.filter {
-        call.int(0) == -1 ? $0 !== process : isSelected($0, by: call.int(0))
-      }
-      let info: SignalInfo = SignalInfo(try signalNumber(call.int(1)), from: sender)
-      if targets.isEmpty { throw .esrch }
-      for target in targets { send(info, to: target) }
-    case .tkill, .tgkill:
-      let first: Int = kind == .tkill ? 0 : 1
-      let signal: Int = try signalNumber(call.int(first + 1))
-      guard let target = threads.first(where: { $0.id == call.int(first) }),
-        kind == .tkill || target.process.id == call.int(0)
-      else { throw .esrch }
-      send(SignalInfo(signal, from: sender, isForThread: true), to: target.process, thread: target)
-    case .rtSigqueueinfo:
-      let record: Bytes = try memory.read(SignalInfo.size, at: call[2])
-      send(
-        SignalInfo(try signalNumber(call.int(1)), record: record), to: try findProcess(call.int(0)))
-    case .signalfd, .signalfd4:
-      let set: Int = try memory.word(at: call[1]) & ~Signal.unblockable
-      let flags: Int = kind == .signalfd ? 0 : call.int(3)
-      if call.int(0) == -1 { return try install(SignalFile(set, flags: flags, self), flags: flags) }
-      try file(call.int(0), as: SignalFile.self).set = set
-      return call.int(0)
-    default: return nil
+  /// The size of a set of signals.
+  private static let setSize: Int = 8
+
+  // MARK: Sending
+
+  private var sender: (pid: Int, uid: Int) { (process.id, machine.userID) }
+
+  /// Sends the current thread a signal that its own call has caused.
+  func raise(_ signal: Int) { send(SignalInfo(signal, from: sender), to: process, thread: current) }
+
+  /// The number 0 only asks whether the receiver exists.
+  private func checked(signal number: Int) throws(Errno) -> Int {
+    guard number == 0 || Signal.all ~= number else { throw .einval }
+    return number
+  }
+
+  func sysKill(pid: Int, signal: Int) throws(Errno) -> Int {
+    let targets: [GuestProcess] = processes.filter {
+      pid == -1 ? $0 !== process : isSelected($0, by: pid) || $0.threads.contains { $0.id == pid }
+    }
+    if targets.isEmpty { throw .esrch }
+    for target in targets {
+      send(SignalInfo(try checked(signal: signal), from: sender), to: target)
     }
     return 0
   }
 
-  /// The number 0 only asks whether the receiver exists.
-  private func signalNumber(_ number: Int) throws(Errno) -> Int {
-    guard number == 0 || Signal.all ~= number else { throw .einval }
-    return number
+  func sysTkill(tid: Int, signal: Int) throws(Errno) -> Int {
+    guard tid > 0 else { throw .einval }
+    return try sysTgkill(pid: findThread(tid).process.id, tid: tid, signal: signal)
+  }
+
+  func sysTgkill(pid: Int, tid: Int, signal: Int) throws(Errno) -> Int {
+    let target: GuestThread = try thread(tid, of: pid)
+    let info: SignalInfo = SignalInfo(try checked(signal: signal), from: sender, isForThread: true)
+    send(info, to: target.process, thread: target)
+    return 0
+  }
+
+  func sysSigqueueinfo(pid: Int, signal: Int, info: Int) throws(Errno) -> Int {
+    guard pid > 0 else { throw .esrch }
+    try send(queued(signal, at: info, for: pid), to: findProcess(pid))
+    return 0
+  }
+
+  func sysTgsigqueueinfo(pid: Int, tid: Int, signal: Int, info: Int) throws(Errno) -> Int {
+    let target: GuestThread = try thread(tid, of: pid)
+    send(try queued(signal, at: info, for: tid), to: target.process, thread: target)
+    return 0
+  }
+
+  private func thread(_ tid: Int, of pid: Int) throws(Errno) -> GuestThread {
+    guard pid > 0, tid > 0 else { throw .einval }
+    let thread: GuestThread = try findThread(tid)
+    guard thread.process.id == pid else { throw .esrch }
+    return thread
+  }
+
+  /// Only towards itself may a thread pose as the kernel or as `kill`.
+  private func queued(_ signal: Int, at address: Int, for receiver: Int) throws(Errno) -> SignalInfo
+  {
+    let given: Siginfo = try memory.load(at: address)
+    guard receiver == current.id || given.si_code < 0 && given.si_code != SI_TKILL else {
+      throw .eperm
+    }
+    return SignalInfo(
+      try checked(signal: signal), code: Int(given.si_code), pid: Int(given.si_pid),
+      uid: Int(given.si_uid), value: given.si_value)
+  }
+
+  // MARK: Waiting
+
+  func sysPause() throws -> Int {
+    try wait(for: .time)
+    return 0
+  }
+
+  func sysSigsuspend(mask: Int) throws -> Int {
+    try useMaskDuringCall(at: max(mask, 1))
+    return try sysPause()
+  }
+
+  func sysSigtimedwait(set: Int, info address: Int, timeout: Int) throws -> Int {
+    let end: Deadline = try deadline(at: timeout)
+    guard let info = current.takeSignal(among: try memory.word(at: set) & ~Signal.unblockable)
+    else {
+      try wait(for: .time, until: end)
+      throw Errno.eagain
+    }
+    try memory.storeIfWanted(info.bytes, at: address)
+    return info.signal
+  }
+
+  func sysSigpending(set: Int) throws(Errno) -> Int {
+    try memory.store(words: [current.pendingSet & current.signals.mask], at: set)
+  }
+
+  func sysSignalfd(fd: Int, mask: Int, size: Int) throws(Errno) -> Int {
+    try sysSignalfd4(fd: fd, mask: mask, size: size, flags: 0)
+  }
+
+  func sysSignalfd4(fd: Int, mask: Int, size: Int, flags: Int) throws(Errno) -> Int {
+    guard size == Self.setSize else { throw .einval }
+    try require(flags, among: O_CLOEXEC | O_NONBLOCK)
+    let set: Int = try memory.word(at: mask) & ~Signal.unblockable
+    if fd == -1 { return try install(SignalFile(set, flags: flags, self), flags: flags) }
+    try file(fd, as: SignalFile.self).set = set
+    return fd
   }
 
   /// Replaces the mask until the call ends, unless the address is null.
@@ -66,49 +119,46 @@ extension Kernel {
     wakeForSignals(process)
   }
 
-  private func changeAction(_ call: Call) throws(Errno) {
-    let signal: Int = call.int(0)
-    guard Signal.all ~= signal, call[3] == 8,
-      call[1] == 0 || !Signal.unblockable.has(Signal.set(of: signal))
+  // MARK: Settings
+
+  func sysSigaction(signal: Int, new: Int, old: Int, size: Int) throws(Errno) -> Int {
+    guard Signal.all ~= signal, size == Self.setSize,
+      new == 0 || !Signal.unblockable.has(Signal.set(of: signal))
     else { throw .einval }
-    let old: SignalAction = process.actions[signal]
-    if call[1] != 0 {
-      let new: [Int] = try memory.words(4, at: call[1])
-      process.actions[signal] = SignalAction(
-        handler: new[0], flags: new[1], restorer: new[2], mask: new[3] & ~Signal.unblockable)
-      if process.actions[signal].ignores(signal) {
-        process.pendingSignals.removeAll { $0.signal == signal }
-        for thread in process.threads { thread.signals.pending.removeAll { $0.signal == signal } }
-      }
+    let before: Sigaction = process.actions[signal]
+    if new != 0 {
+      process.actions[signal] = try memory.load(at: new)
+      process.actions[signal].sa_mask &= ~Signal.unblockable
+      if process.actions[signal].ignores(signal) { process.discardSignals { $0.signal == signal } }
     }
-    let words: [Int] = [old.handler, old.flags, old.restorer, old.mask]
-    try memory.storeIfWanted(Bytes(words: words), at: call[2])
+    return try memory.storeIfWanted(before.bytes, at: old)
   }
 
-  private func changeMask(_ call: Call) throws(Errno) {
-    guard call[3] == 8 else { throw .einval }
-    let old: Int = current.signals.mask
-    if call[1] != 0 {
-      let set: Int = try memory.word(at: call[1])
-      let blockedUnblockedOrSet: [Int] = [old | set, old & ~set, set]
-      guard blockedUnblockedOrSet.indices.contains(call.int(0)) else { throw .einval }
-      current.signals.mask = blockedUnblockedOrSet[call.int(0)]
+  func sysSigprocmask(how: Int, new: Int, old: Int, size: Int) throws(Errno) -> Int {
+    guard size == Self.setSize else { throw .einval }
+    let before: Int = current.signals.mask
+    if new != 0 {
+      let set: Int = try memory.word(at: new)
+      let blockedUnblockedOrSet: [Int] = [before | set, before & ~set, set]
+      guard blockedUnblockedOrSet.indices.contains(how) else { throw .einval }
+      current.signals.mask = blockedUnblockedOrSet[how]
       wakeForSignals(process)
     }
-    try memory.storeIfWanted(Bytes(words: [old]), at: call[2])
+    return try memory.storeIfWanted(Bytes(words: [before]), at: old)
   }
 
-  private func changeSignalStack(newAt new: Int, oldAt old: Int) throws(Errno) {
-    let before: [Int] = current.signalStackWords
+  func sysSigaltstack(new: Int, old: Int) throws(Errno) -> Int {
+    let before: SignalStack = current.signalStack
     if new != 0 {
-      let words: [Int] = try memory.words(3, at: new)
-      let isOff: Bool = words[1].has(SignalFrame.stackIsOff)
+      let wish: SignalStack = try memory.load(at: new)
+      let isOff: Bool = wish.ss_flags == SS_DISABLE
       if current.isOnSignalStack { throw .eperm }
-      guard isOff || words[2].bounded >= Self.minSignalStack else { throw .enomem }
-      current.signals.stack = isOff ? 0..<0 : words[0].bounded..<words[0].bounded + words[2].bounded
+      if wish.ss_flags < 0 { throw lack("SS_AUTODISARM", .einval) }
+      guard wish.ss_flags <= SS_DISABLE else { throw .einval }
+      guard isOff || wish.ss_size.bounded >= MINSIGSTKSZ else { throw .enomem }
+      current.signals.stack =
+        isOff ? 0..<0 : wish.ss_sp.bounded..<wish.ss_sp.bounded + wish.ss_size.bounded
     }
-    try memory.storeIfWanted(Bytes(words: before), at: old)
+    return try memory.storeIfWanted(before.bytes, at: old)
   }
-
-  static let minSignalStack: Int = 2_048
 }

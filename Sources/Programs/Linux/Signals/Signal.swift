@@ -1,31 +1,12 @@
-/// The numbers of signals. A set of signals is a word with one bit for each.
+/// The kinds of signal. A set of signals is a word with one bit for each.
 package enum Signal {
   static let all: ClosedRange<Int> = 1...64
-  package static let interrupt: Int = 2
-  package static let illegalInstruction: Int = 4
-  package static let trap: Int = 5
-  static let abort: Int = 6
-  package static let busError: Int = 7
-  package static let arithmeticError: Int = 8
-  static let kill: Int = 9
-  package static let segmentationFault: Int = 11
-  static let brokenPipe: Int = 13
-  static let alarm: Int = 14
-  static let terminate: Int = 15
-  static let child: Int = 17
-  static let stop: Int = 19
-  /// From here on, each signal is queued.
-  static let firstRealTime: Int = 32
-
   /// Those that the processor raises.
-  package static let faults: [Int] = [
-    illegalInstruction, trap, busError, arithmeticError, segmentationFault,
-  ]
-  package static let crashes: [Int] = faults + [abort]
-  /// CHLD, CONT, URG and WINCH.
-  static let ignoredByDefault: [Int] = [child, 18, 23, 28]
-  static let stopping: ClosedRange<Int> = stop...22
-  static let unblockable: Int = set(of: kill) | set(of: stop)
+  package static let faults: [Int] = [SIGILL, SIGTRAP, SIGBUS, SIGFPE, SIGSEGV]
+  package static let crashes: [Int] = faults + [SIGABRT]
+  static let ignoredByDefault: [Int] = [SIGCHLD, SIGCONT, SIGURG, SIGWINCH]
+  static let stopping: ClosedRange<Int> = SIGSTOP...SIGTTOU
+  static let unblockable: Int = set(of: SIGKILL) | set(of: SIGSTOP)
 
   private static let names: [Substring] = """
     HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP \
@@ -35,105 +16,106 @@ package enum Signal {
   static func set(of signal: Int) -> Int { 1 &<< (signal - 1) }
 
   static func name(of signal: Int) -> String {
-    signal < firstRealTime ? "SIG" + names[signal - 1] : "signal \(signal)"
+    signal < SIGRTMIN ? "SIG" + names[signal - 1] : "signal \(signal)"
   }
 }
 
-/// A signal with its cause, as in `siginfo_t`.
+/// A signal with its cause.
 package struct SignalInfo {
+  /// That of a `siginfo_t`, and of a `signalfd_siginfo`.
   static let size: Int = 128
-  private static let sentByUser: Int = 0
-  private static let accessDenied: Int = 2
-  private static let sentByTimer: Int = -2
-  private static let sentToThread: Int = -6
   /// Also the code of `int3`, and of an instruction that a program may not use.
-  package static let sentByKernel: Int = 0x80
+  package static let sentByKernel: Int = SI_KERNEL
 
-  package let signal: Int
-  package private(set) var code: Int
-  /// The fields whose meaning depends on the code.
-  private(set) var details: Bytes = []
+  var record: Siginfo
+
+  package var signal: Int { Int(record.si_signo) }
+  private var code: Int { Int(record.si_code) }
+  /// The address of a fault.
+  var address: Int { Int(record.si_pid).asUInt32 | Int(record.si_uid) << 32 }
+
+  init(_ signal: Int, code: Int, pid: Int = 0, uid: Int = 0, value: Int = 0) {
+    record = Siginfo(
+      si_signo: narrow(signal), si_code: narrow(code), si_pid: narrow(pid), si_uid: narrow(uid),
+      si_value: value)
+  }
 
   package init(fault signal: Int, code: Int, address: Int) {
-    self.signal = signal
-    self.code = code
-    details = Bytes(words: [address])
+    self.init(signal, code: code, pid: address, uid: address >> 32)
   }
 
-  /// - Parameter sender: The IDs of the process and its user; nil for the kernel.
-  init(_ signal: Int, from sender: [Int]?, isForThread: Bool = false) {
-    self.signal = signal
-    code = sender == nil ? Self.sentByKernel : isForThread ? Self.sentToThread : Self.sentByUser
-    details = Bytes(sender ?? [], size: 4)
-  }
-
-  /// Takes the record of `sigqueue`.
-  init(_ signal: Int, record: Bytes) {
-    self.signal = signal
-    code = record.int32(at: 8)
-    details = Bytes(record.dropFirst(16))
+  /// - Parameter sender: Nil for the kernel.
+  init(_ signal: Int, from sender: (pid: Int, uid: Int)?, isForThread: Bool = false) {
+    self.init(
+      signal, code: sender == nil ? SI_KERNEL : isForThread ? SI_TKILL : SI_USER,
+      pid: sender?.pid ?? 0, uid: sender?.uid ?? 0)
   }
 
   init(_ signal: Int, ofTimer number: Int, value: Int) {
-    self.signal = signal
-    code = Self.sentByTimer
-    details = Bytes(words: [number, value])
+    self.init(signal, code: SI_TIMER, pid: number, value: value)
   }
 
-  init(endOf child: GuestProcess, user: Int) {
-    let status: Int = child.status ?? 0
-    let exited: Int = 1
-    let killed: Int = 2
-    signal = child.exitSignal
-    code = status.has(0xFF) ? killed : exited
-    details = Bytes([child.id, user, code == killed ? status : status >> 8], size: 4)
+  init(changeOf child: GuestProcess, user: Int) {
+    let (code, status): (Int, Int) =
+      switch child.change {
+      case .ended(let status): status.has(0xFF) ? (CLD_KILLED, status) : (CLD_EXITED, status >> 8)
+      case .stopped(let signal): (CLD_STOPPED, signal)
+      case .continued, nil: (CLD_CONTINUED, SIGCONT)
+      }
+    self.init(
+      child.hasEnded ? child.exitSignal : SIGCHLD, code: code, pid: child.id, uid: user,
+      value: status)
   }
 
-  var bytes: Bytes { (Bytes([signal, 0, code, 0], size: 4) + details).resized(to: Self.size) }
+  /// For the change of a child, the result of `wait`.
+  var waitStatus: Int {
+    switch code {
+    case CLD_EXITED: record.si_value << 8
+    case CLD_STOPPED: record.si_value << 8 | 0x7F
+    case CLD_CONTINUED: 0xFFFF
+    default: record.si_value
+    }
+  }
 
-  /// A `signalfd_siginfo`, with the sender and a child's status.
+  var bytes: Bytes { record.bytes.resized(to: Self.size) }
+
   var bytesForDescriptor: Bytes {
-    let head: Bytes = Bytes([signal, 0, code], size: 4) + details.resized(to: 8)
-    return (head.resized(to: 40) + Bytes([details.int32(at: 8)], size: 4)).resized(to: Self.size)
+    var info: SignalfdSiginfo = SignalfdSiginfo(
+      ssi_signo: record.si_signo, ssi_code: record.si_code)
+    if code == SI_TIMER {
+      (info.ssi_tid, info.ssi_overrun) = (record.si_pid, record.si_uid)
+    } else {
+      (info.ssi_pid, info.ssi_uid) = (record.si_pid, record.si_uid)
+    }
+    if code < 0 {
+      (info.ssi_int, info.ssi_ptr) = (narrow(record.si_value), record.si_value)
+    } else {
+      info.ssi_status = narrow(record.si_value)
+    }
+    return info.bytes.resized(to: Self.size)
   }
 
-  var mayBeTrappedInstruction: Bool {
-    signal == Signal.segmentationFault && code == Self.sentByKernel
-  }
+  var mayBeTrappedInstruction: Bool { signal == SIGSEGV && code == SI_KERNEL }
 
   /// The address of an access that a page's protection has refused.
-  var deniedAddress: Int? {
-    signal == Signal.segmentationFault && code == Self.accessDenied ? details.number(at: 0) : nil
+  var deniedAddress: Int? { signal == SIGSEGV && code == SEGV_ACCERR ? address : nil }
+
+  func isOfSameTimer(as other: SignalInfo) -> Bool {
+    code == SI_TIMER && other.code == SI_TIMER && record.si_pid == other.record.si_pid
   }
 
-  /// Whether a further signal of this kind would merge with this one.
-  func absorbs(_ other: SignalInfo) -> Bool {
-    signal == other.signal
-      && (signal < Signal.firstRealTime || code == Self.sentByTimer && details == other.details)
-  }
+  /// Whether a further signal would merge with this one. The real-time signals are queued.
+  func absorbs(_ other: SignalInfo) -> Bool { signal == other.signal && signal < SIGRTMIN }
 }
 
-/// What a process does at a signal, as in Linux's own `sigaction`.
-struct SignalAction {
-  static let standard: Int = 0
-  static let ignored: Int = 1
-  static let noZombies: Int = 2
-  static let usesOtherStack: Int = 0x0800_0000
-  static let restartsCalls: Int = 0x1000_0000
-  static let staysUnblocked: Int = 0x4000_0000
-  static let resetsHandler: Int = 0x8000_0000
-
-  var handler: Int = standard
-  var flags: Int = 0
-  /// The address to which the handler returns.
-  var restorer: Int = 0
-  var mask: Int = 0
-
-  var forgetsChildren: Bool { handler == Self.ignored || flags.has(Self.noZombies) }
+extension Sigaction {
+  var forgetsChildren: Bool { sa_handler == SIG_IGN || sa_flags.has(SA_NOCLDWAIT) }
 
   func ignores(_ signal: Int) -> Bool {
-    handler == Self.ignored || handler == Self.standard && Signal.ignoredByDefault.contains(signal)
+    sa_handler == SIG_IGN || sa_handler == SIG_DFL && Signal.ignoredByDefault.contains(signal)
   }
+
+  func stops(_ signal: Int) -> Bool { sa_handler == SIG_DFL && Signal.stopping ~= signal }
 }
 
 /// The part of the signals' state that belongs to one thread.

@@ -1,5 +1,15 @@
+import NocturneKit
+
 /// A process of a program.
 package final class GuestProcess {
+  /// What `wait` reports of a child.
+  enum Change: Equatable {
+    /// The value is an exit code in its second byte, or a signal.
+    case ended(status: Int)
+    case stopped(signal: Int)
+    case continued
+  }
+
   package let id: Int
   package var memory: Memory
   /// Those that live. They leave this list when they end.
@@ -10,22 +20,33 @@ package final class GuestProcess {
   var session: Int
   /// The thread that waits until this child of `vfork` has started a program, or has ended.
   var suspendedThread: GuestThread?
-  /// The result of `wait`; nil while the process lives.
-  var status: Int?
-  var exitSignal: Int = Signal.child
-  var signalAtParentsEnd: Int = 0
+  /// The latest change, until its parent has waited for it.
+  var change: Change?
+  /// The signal that has stopped it; nil while it may run.
+  var stopSignal: Int?
+  var exitSignal: Int = SIGCHLD
+  /// Whether it has started a program since its `fork`.
+  var hasExecuted: Bool = false
+  /// The values of `prctl`, each by the option that sets it.
+  var settings: [ProcessOption: Int] = [.PR_SET_DUMPABLE: 1, .PR_SET_TIMERSLACK: 50_000]
   var arguments: [String] = []
+  var environment: [String] = []
   var descriptors: DescriptorTable = DescriptorTable()
   /// The current folder; nil for the node's home.
   var folder: OpenFile?
   var creationMask: Int = 0o022
   var limits: ResourceLimits = ResourceLimits()
-  var actions: [SignalAction] = Array(repeating: SignalAction(), count: Signal.all.upperBound + 1)
+  var actions: [Sigaction] = Array(repeating: Sigaction(), count: Signal.all.upperBound + 1)
   var pendingSignals: [SignalInfo] = []
-  /// The timers of `timer_create` by their numbers, and that of `alarm`.
+  /// The timers of `timer_create` by their numbers, and those of `setitimer` by negative ones.
   var timers: [Int: IntervalTimer] = [:]
-  /// The finished requests of each context of `io_setup`.
-  var completions: [Int: [Bytes]] = [:]
+  /// The requests of each context of `io_setup`, until the program has taken their results.
+  var requests: OrderedMap<Int, [AsynchronousRequest]> = OrderedMap()
+  /// A monotonic time.
+  var startTime: Int = 0
+  /// Its own share of the node's CPU time, and that of the children for which it has waited.
+  var processorTime: Int = 0
+  var processorTimeOfChildren: Int = 0
 
   init(id: Int, memory: Memory) {
     self.id = id
@@ -40,7 +61,11 @@ package final class GuestProcess {
     self.parent = parent
     group = parent.group
     session = parent.session
+    settings = parent.settings
+    settings[.PR_SET_PDEATHSIG] = nil
+    settings[.PR_SET_CHILD_SUBREAPER] = nil
     arguments = parent.arguments
+    environment = parent.environment
     descriptors = parent.descriptors.duplicate()
     folder = parent.folder
     folder?.retain()
@@ -49,22 +74,6 @@ package final class GuestProcess {
     actions = parent.actions
   }
 
-  var hasEnded: Bool { status != nil }
-}
-
-/// The values of `getrlimit`. Only the limit on descriptors has an effect.
-struct ResourceLimits {
-  static let stack: Int = 3
-  static let descriptors: Int = 7
-  static let unlimited: Int = -1
-  static let maxDescriptors: Int = 16_384
-
-  /// The soft and the hard limit of each resource.
-  var values: [[Int]] = (0..<16).map {
-    switch $0 {
-    case stack: [Layout.stackSize, unlimited]
-    case descriptors: [maxDescriptors, maxDescriptors]
-    default: [unlimited, unlimited]
-    }
-  }
+  var hasEnded: Bool { if case .ended = change { true } else { false } }
+  var parentID: Int { parent?.id ?? 1 }
 }

@@ -14,10 +14,10 @@ struct Scheduler {
     var thread: GuestThread?
   }
 
-  /// An ordinary call adds 1 to a thread's busyness.
-  static let maxBusyness: Int = 1_024
+  /// An ordinary call adds 1 to a thread's work.
+  static let maxWork: Int = 1_024
   /// Threads that wake each other never seem busy, so the node as a whole has a limit too.
-  static let maxBusynessOfNode: Int = 4_096
+  static let maxWorkOfNode: Int = 4_096
   static let weightOfNewProcess: Int = 512
   static let weightOfIdlePoll: Int = 16
   static let weightOfYield: Int = 64
@@ -29,9 +29,9 @@ struct Scheduler {
   private var switchOdds: Int = 2
   var pauses: [Pause] = []
   /// That of all threads since the node last rested.
-  var busyness: Int = 0
+  var work: Int = 0
   /// The time for which the engine's timer is set.
-  var timerDeadline: Int = .never
+  var timerDeadline: Int = .max
   /// Whether a thread has run since those that spin last looked at their memory.
   var hasNewsForSpinners: Bool = false
 
@@ -54,6 +54,7 @@ extension Kernel {
   func advance() {
     if current.wait != nil { switchThread() }
     let thread: GuestThread = current
+    if process.stopSignal != nil { return thread.block(for: .stopped) }
     if let call = thread.attempt?.call {
       continueCall()
       // The stack of a panic is still there.
@@ -65,8 +66,9 @@ extension Kernel {
     }
     if thread.attempt != nil { return continueCall() }
     deliverSignals()
-    guard thread.wait == nil, ending == nil else { return }
-    if disk.hasHadIOError { memory.watchStores() }
+    guard thread.wait == nil, ending == nil, process.stopSignal == nil else { return }
+    if memory.watch.openPages.count > StoreWatch.maxOpenPages { sendMappedStores() }
+    memory.watchStores()
     handle(inspector.run(thread))
   }
 
@@ -102,15 +104,17 @@ extension Kernel {
   }
 
   private func charge(_ weight: Int) {
-    current.busyness += weight
-    scheduler.busyness += weight
+    current.work += weight
+    scheduler.work += weight
     clock.processorTime += weight * Nanoseconds.microsecond
-    if scheduler.busyness > Scheduler.maxBusynessOfNode {
-      let end: Int = deadline(after: Scheduler.firstNap << Scheduler.maxDoublingsOfNap)
+    process.processorTime += weight * Nanoseconds.microsecond
+    for timer in processorTimers { timer.expire(by: clock) }
+    if scheduler.work > Scheduler.maxWorkOfNode {
+      let end: Deadline = deadline(after: Scheduler.firstNap << Scheduler.maxDoublingsOfNap)
       for thread in threads where thread.wait == nil { thread.nap(until: end) }
       return
     }
-    guard current.busyness > Scheduler.maxBusyness else { return }
+    guard current.work > Scheduler.maxWork else { return }
     let length: Int = Scheduler.firstNap << min(current.naps, Scheduler.maxDoublingsOfNap)
     current.nap(until: deadline(after: length))
   }
@@ -141,8 +145,8 @@ extension Kernel {
 
   /// Returns true if the current thread must stand still before this call.
   private func pause(before call: Call) -> Bool {
-    let isOnDescriptor: Bool = 0..<ResourceLimits.maxDescriptors ~= call.long(0)
-    let place: [Int] = [call.number, isOnDescriptor ? call.long(0) : -1]
+    let isOnDescriptor: Bool = 0..<ResourceLimits.usualDescriptors ~= call[0]
+    let place: [Int] = [call.number, isOnDescriptor ? call[0] : -1]
     for index in scheduler.pauses.indices where scheduler.pauses[index].thread == nil {
       scheduler.pauses[index].places.insert(place)
       let pause: Scheduler.Pause = scheduler.pauses[index]

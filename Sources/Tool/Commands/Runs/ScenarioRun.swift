@@ -241,8 +241,7 @@ struct ScenarioRun {
     var trace: [TraceEntry]?
     if isTraced || (seeds.count == 1 && failed != nil) {
       trace = recordings.trace(
-        of: outcome, seed: seeds.first, isWhole: isTraced,
-        keepsValues: choices.trace == .jsonl)
+        of: outcome, seed: seeds.first, isWhole: isTraced, form: choices.trace)
     }
     let record = ResultRecord(content: .result(report), plan: plan).bytes
     let hasPage = choices.writesReport && input.cases.count == 1 && seeds == input.seeds

@@ -205,7 +205,7 @@ extension RunRequest {
   ) {
     captured = 1..<UInt64.max
     isJournalled = true
-    keepsValues = form == .jsonl
+    keepDetails(for: form)
     self.stream = stream
   }
 }

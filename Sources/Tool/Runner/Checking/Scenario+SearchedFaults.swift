@@ -57,6 +57,8 @@ extension Scenario {
       if faultModel.storage.contains(.ioErrors), budgets.store > 0 {
         scope.untried.append("failed writes that persist")
       }
+      if filesMustSurvive(.fullDisk) { scope.untried.append("a full disk") }
+      if filesMustSurvive(.readErrors) { scope.untried.append("read errors") }
     }
     compare("clock errors", isAllowed: faultModel.clockError > .zero, isSearched: false)
     return scope

@@ -53,6 +53,11 @@ extension Scenario {
     let unsupported: [(field: String, isUsed: Bool, fault: String)] = [
       ("stores", storeFaults.contains { $0.losesData || $0 == .torn }, "damaged records"),
       ("stores", storeFaults.contains(.falseFailure), "failed writes that persist"),
+      (
+        "stores", storeFaults.contains(.full) || stores.contains { $0.value.size != nil },
+        "full disks"
+      ),
+      ("stores", storeFaults.contains(.unreadable), "read errors"),
       ("clocks", !faultPlan.clocks.isEmpty && readsClock, "wrong clocks"),
       ("links", links.contains { $0.corrupt ?? .never != .never }, "corrupted messages"),
       ("draw", drawsValues, "drawn values"),

@@ -2,6 +2,7 @@ import NocturneHost
 import NocturneKit
 import NocturneOutcomes
 import NocturneReporting
+import NocturneTraces
 
 /// Explains the failing seeds of a scenario. It keeps what it has recorded, so that the causal
 /// history, the page and the trace of a seed share their runs.
@@ -150,7 +151,7 @@ package final class Recordings {
   }
 
   /// The events of a report's only seed: all of them, or some around its failure.
-  package func trace(of item: CaseReport, seed: UInt64, isWhole: Bool, keepsValues: Bool)
+  package func trace(of item: CaseReport, seed: UInt64, isWhole: Bool, form: TraceFormat?)
     -> [TraceEntry]?
   {
     guard let scenarioCase = scenarioCase(of: item) else { return nil }
@@ -167,7 +168,7 @@ package final class Recordings {
     }
     return try? input.run(
       scenarioCase, seed: seed, captured: window, until: last ?? (item.events > end ? end : nil),
-      keepsValues: keepsValues
+      form: form
     ).captured
   }
 

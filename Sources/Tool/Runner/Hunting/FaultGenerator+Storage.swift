@@ -63,8 +63,34 @@ extension FaultGenerator {
     return addedCount > count ? end : nil
   }
 
+  /// Fills the disk or fails reads for a while. A restart shows what the node has made of that.
+  mutating func addFileErrors(_ kind: StoreFault.Kind) {
+    guard let store = scenario.fileStore else { return }
+    let nodes = drawNodesForStoreFault()
+    let start = chance(.occasional) ? .zero : drawTime()
+    let end = min(start + pick([drawDuration(), drawDuration(), drawTimeout() * 4]), endOfFaults)
+    // Only a low chance reaches a later call of one instant, such as the second read of a log.
+    let oneIn = chance(.even) ? 1 : 1 + logUniform(upTo: 15)
+    let effect = Fault.Effect.store(kind, of: store, chance: Probability(percent: Int(100 / oneIn)))
+    guard add(Fault(effect, of: nodes, from: start, until: end)) else { return }
+    // Most servers read their files only when they start.
+    if chance(kind == .unreadable ? .dominant : .occasional) {
+      let third = Ticks((end - start).microseconds / 3)
+      addRestart(of: nodes, at: start + third, for: max(third, Ticks(1)))
+    }
+    if chance(.likely) { addRestart(of: nodes, at: min(end + drawDuration(), endOfFaults)) }
+  }
+
+  /// Now and then lets each sync of files take long, so that other calls fall into it.
+  mutating func maybeSlowDownSyncs() {
+    guard let store = scenario.fileStore, mayDelay, chance(.even) else { return }
+    let delay = Ticks(drawDuration().microseconds / pick([4, 32]) + 1)
+    add(Fault(.store(.delay, of: store, by: delay), of: scenario.serverNodes, until: endOfFaults))
+  }
+
   /// The first crash leaves a write half done. A later one shows what the recovery has made of it.
   mutating func addRepeatedRestarts(of nodes: NodeSet) {
+    maybeSlowDownSyncs()
     let count = addedCount
     for (events, odds) in [(profile.writes, Chance.dominant), (profile.events, .frequent)] {
       guard !events.isEmpty, chance(odds) else { continue }
@@ -110,6 +136,7 @@ extension FaultGenerator {
     let nth = 1 + random.randomBelow(max(profile.writes.first { $0.kind == event }?.count ?? 0, 1))
     var trigger = Fault.Trigger(event, nth: nth...nth)
     if chance(.even) { aimBetweenWrites(&trigger) }
+    maybeSlowDownSyncs()
     add(Fault(.crash, of: scenario.serverNodes, after: trigger, for: drawDuration()))
     if chance(.occasional) { addTriggers() }
   }
@@ -124,7 +151,10 @@ extension FaultGenerator {
         $0.stores[index].value.delay = Delay(durationText(Ticks(1)), .constantDelay(Ticks(1)))
       }
     }
-    let median = Ticks(edited.stores[index].value.delay.sampler.quantile(at: .max / 2))
+    let settings = edited.stores[index].value
+    let isCached = edited.fileStore == stores[index] && chance(.even)
+    let sampler = isCached ? settings.usedWriteDelay : settings.delay.sampler
+    let median = Ticks(sampler.quantile(at: .max / 2))
     trigger.delay = median * UInt64(1 + below(pick([4, 16])))
     if chance(.even) { trigger.occurrences = 1...trigger.occurrences.upperBound }
   }

@@ -9,7 +9,7 @@ enum FaultSource: Sendable {
   case twins, splits, behaviours, behavioursOfFewer, silence, mutations, forgeries
   case byzantineClient, byzantineOthers, singleAttack
   case storeFault, writeErrors, repeatedRestarts, errorsAndRestarts, timeForRetries
-  case survivingWrites, crashAmongFileCalls
+  case survivingWrites, crashAmongFileCalls, fullDisk, readErrors
   case taskPauses, races, failovers
   case forgetfulVoters, laggard, sleepingLeader, thinRounds, powerLoss, oldCopies, swap, nextField
 }
@@ -29,7 +29,6 @@ extension FaultGenerator {
   /// The thing that the system lacks for a source. The fault model is left to ``admit(_:)``.
   private func obstacle(to source: FaultSource) -> String? {
     let hasMutate = schema.behaviours.contains { $0.name == "mutate" && $0.isAvailable }
-    let hasFiles = scenario.stores.contains { $0.name == SystemSchema.fileStore }
     let (isPossible, reason) =
       switch source {
       case .splits, .swap:
@@ -59,7 +58,9 @@ extension FaultGenerator {
         (!furtherRoles.isEmpty && scenario.roles.isEmpty, "the system has no further role")
       case .storeFault, .writeErrors, .repeatedRestarts, .errorsAndRestarts:
         (!scenario.stores.isEmpty, "the system has no store and no files")
-      case .crashAmongFileCalls: (hasFiles, "the system has no files")
+      case .crashAmongFileCalls: (scenario.fileStore != nil, "the system has no files")
+      case .fullDisk: (scenario.filesMustSurvive(.fullDisk), "no file must survive it")
+      case .readErrors: (scenario.filesMustSurvive(.readErrors), "no file must survive them")
       case .failovers where profile.leaderEvents.isEmpty,
         .sleepingLeader where profile.leaderEvents.isEmpty:
         (false, "the scenario shows no leader")
@@ -113,6 +114,8 @@ extension FaultGenerator {
     case .timeForRetries: addTimeForRetries()
     case .survivingWrites: keepPendingWrites()
     case .crashAmongFileCalls: addCrashAmongFileCalls()
+    case .fullDisk: addFileErrors(.full)
+    case .readErrors: addFileErrors(.unreadable)
     case .taskPauses: addTaskPauses()
     case .races: addRaces()
     case .failovers: addFailovers()

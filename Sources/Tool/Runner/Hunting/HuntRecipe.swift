@@ -119,6 +119,7 @@ struct HuntRecipe: Sendable {
     story(.oldCopies, share: 4, weightInSmallWorlds: 0),
     story(.powerLoss, share: 1, demandsProgress: true),
     story(.swap, share: 20, after: [:]),
+    fileErrors(.fullDisk), fileErrors(.readErrors),
   ]
 
   /// Most runs of a story have no other fault, because that would spoil it.
@@ -130,6 +131,13 @@ struct HuntRecipe: Sendable {
       strategy: .stories, share: share, weightInSmallWorlds: weightInSmallWorlds, needs: [source],
       choices: [first, [source: 100], [.reordering: 15, .duplicates: 5, .loss: 5]],
       common: nil, demandsProgress: demandsProgress)
+  }
+
+  /// A scenario asks for such errors by name, so they get a large share.
+  private static func fileErrors(_ source: FaultSource) -> Self {
+    Self(
+      strategy: .storage, share: 10, needs: [source],
+      choices: [[.timeForRetries: 30], [source: 100]], common: [.storeFault: 0])
   }
 
   /// A restart would rescue a node that an error has left stuck, so errors also come alone.

@@ -59,6 +59,8 @@ struct HuntedCase: Sendable {
     if model.storage.contains(.ioErrors), !scenario.stores.isEmpty {
       kinds += [.storeUnavailable, .falseFailure]
     }
+    if scenario.filesMustSurvive(.fullDisk) { kinds.append(.fullDisk) }
+    if scenario.filesMustSurvive(.readErrors) { kinds.append(.readError) }
     return kinds
   }
 

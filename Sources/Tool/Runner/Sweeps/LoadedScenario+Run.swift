@@ -1,5 +1,6 @@
 import NocturneKit
 import NocturneOutcomes
+import NocturneTraces
 
 // The runs of a case as it is written. Each seed draws the case's random fields (`draw:`).
 extension LoadedScenario {
@@ -16,12 +17,12 @@ extension LoadedScenario {
 
   package func run(
     _ scenarioCase: ScenarioCase, seed: UInt64, captured: Range<UInt64> = 0..<0,
-    until: UInt64? = nil, keepsValues: Bool = false
+    until: UInt64? = nil, form: TraceFormat? = nil
   ) throws(RunFailure) -> RunOutcome {
     var request: RunRequest = RunRequest(
       seed: seed, crypto: cryptoMode(of: scenarioCase.scenario), captured: captured)
     request.until = until
-    request.keepsValues = keepsValues
+    request.keepDetails(for: form)
     request.isJournalled = captured.lowerBound == 1
     return try run(scenarioCase, request)
   }
@@ -132,5 +133,13 @@ extension SampledCase {
       ]
     }
     return outcome
+  }
+}
+
+extension RunRequest {
+  /// Asks for what only some forms of a trace show.
+  package mutating func keepDetails(for form: TraceFormat?) {
+    keepsValues = form == .jsonl
+    tracesCalls = form == .calls
   }
 }
