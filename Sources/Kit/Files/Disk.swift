@@ -17,6 +17,8 @@ struct Disk {
     var resizings: [Resizing] = []
     /// Each written sector, and whether a sync will write it. After a failed sync, Linux does not.
     var isDirty = OrderedMap<Int, Bool>()
+    /// Whether a write has needed a block that the file did not have.
+    var hasNewBlocks = false
   }
 
   /// An unsynced change of a name.
@@ -41,6 +43,9 @@ struct Disk {
       unsyncedNames.append(UnsyncedName(change: change, precedingEdits: edits(before: change)))
     case .write(let file, let offset, let bytes):
       unsynced[file, default: Unsynced()].write(bytes, at: offset, length: cache[file].length)
+      if (cache.extents[file] ?? Extents()).newBlocks(for: offset..<offset + bytes.count) > 0 {
+        unsynced[file]?.hasNewBlocks = true
+      }
     case .resize(let file, let length):
       unsynced[file, default: Unsynced()].resize(from: cache[file].length, to: length)
     case .allocate, .times: break
@@ -59,11 +64,13 @@ struct Disk {
   /// The files that have unsynced changes, and a name on the disk.
   var unsyncedFiles: [Inode] { unsynced.keys.filter(synced.names.values.contains) }
 
-  /// Before a file replaces another, ext4 writes its data. Its option is `auto_da_alloc`.
+  /// Before a file replaces another, ext4 writes its data if that needs new blocks.
+  ///
+  /// Its option is `auto_da_alloc`.
   private func edits(before change: NameChange) -> Int {
     guard fileSystem == .ext4, let replaced = change.new.flatMap({ cache.names[$0] }),
       replaced != change.inode, let changes = unsynced[change.inode],
-      changes.isDirty.allSatisfy(\.value)
+      changes.hasNewBlocks, changes.isDirty.allSatisfy(\.value)
     else { return 0 }
     return changes.edits.count
   }
@@ -82,7 +89,7 @@ struct Disk {
   private mutating func saveEdits(_ count: Int, of file: Inode) {
     guard let old = unsynced.remove(file) else { return }
     for edit in old.edits.prefix(count) { synced.apply(edit, to: file) }
-    var rest = Unsynced(edits: Array(old.edits.dropFirst(count)))
+    var rest = Unsynced(edits: Array(old.edits.dropFirst(count)), hasNewBlocks: old.hasNewBlocks)
     rest.resizings = old.resizings.filter { $0.edit >= count }.map {
       ($0.edit - count, $0.from, $0.to, $0.isWrite)
     }
@@ -155,7 +162,7 @@ struct Disk {
     guard let changes = unsynced.remove(inode) else { return }
     for case .resize(let length) in changes.edits { synced[inode].resize(to: length) }
     synced[inode].resize(to: cache[inode].length)
-    var rest = Unsynced()
+    var rest = Unsynced(hasNewBlocks: changes.hasNewBlocks)
     for sector in changes.isDirty {
       let range = FileContent.range(ofSector: sector.key)
       let bytes = cache[inode].read(range)

@@ -85,6 +85,8 @@ struct NameChange: Canonical {
   var mode: FileMode?
 
   var entries: [FolderEntry] { [old, new].compactMap(\.self) }
+  /// Whether it renames or removes a folder.
+  fileprivate var movesFolder: Bool { inode.isFolder && old != nil }
 
   func description(in tree: FileTree) -> String {
     if entries.isEmpty { return "set the mode of '\(tree.name(of: inode))'" }
@@ -97,25 +99,30 @@ extension NameChange {
   /// What some changes have touched.
   ///
   /// On any file system, a change survives only with the earlier ones of the same names, and with
-  /// the creation and the earlier modes of its file.
+  /// the creation and the earlier modes of its file. A folder is moved or removed only with all
+  /// earlier changes, because the tree could otherwise lose its files.
   struct Traces {
     private var entries = OrderedMap<FolderEntry, Bool>()
     /// For each file, whether one of the changes has given it a mode.
     private var setsMode = OrderedMap<Inode, Bool>()
+    private var movesFolder = false
 
     mutating func add(_ change: NameChange) {
+      movesFolder = movesFolder || change.movesFolder
       for entry in change.entries { entries[entry] = true }
       setsMode[change.inode] = change.mode != nil || setsMode[change.inode] == true
     }
 
     /// Whether one of these later changes needs an earlier one.
     func hasSuccessor(of earlier: NameChange) -> Bool {
-      sharesName(with: earlier) || earlier.mode != nil && setsMode[earlier.inode] != nil
+      movesFolder || sharesName(with: earlier)
+        || earlier.mode != nil && setsMode[earlier.inode] != nil
     }
 
     /// Whether a later change needs one of these.
     func hasPredecessor(of later: NameChange) -> Bool {
       sharesName(with: later) || setsMode[later.inode] == true
+        || later.movesFolder && !setsMode.isEmpty
     }
 
     private func sharesName(with change: NameChange) -> Bool {

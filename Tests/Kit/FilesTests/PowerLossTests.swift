@@ -143,6 +143,26 @@ struct PowerLossTests {
     #expect(outcomes(syncsFile: false, then: ".") == (rules == .ext4 ? [[2]] : [[], [0], [2]]))
   }
 
+  @Test("A replacing rename does not save data in space that the file had before")
+  func preallocated() {
+    var life = Life()
+    life.perform(create, .write(3, [1]), .sync(3), .open("new", [.write, .create]))
+    life.perform(.allocate(4, 0..<9), .write(4, [2]), .rename("new", to: "data"))
+    life.perform(.open(".", [.read]), .sync(5))
+    #expect(search(life.log).found == [[], [0], [2]])
+  }
+
+  @Test("Under POSIX, moved folders keep their files", arguments: 0..<UInt64(20))
+  func movedFolders(seed: UInt64) {
+    var life = Life()
+    life.perform(.makeFolder("a"), .makeFolder("a/b"), .open("a/b/f", [.create]))
+    for folder in [".", "a", "a/b"] { life.perform(.open(folder, [.read]), .sync(4), .close(4)) }
+    life.perform(.rename("a/b", to: "b"), .rename("a", to: "b/a"))
+    var next = Life(after: life.log, on: .posix, .randomPerNode(seed: seed, nodes: 1))
+    let statuses = [next.perform(.status("a/b/f")), next.perform(.status("b/f"))]
+    #expect(statuses.count { $0 != nil } == 1)
+  }
+
   @Test("A rename to a new name does not save the file's data")
   func newName() {
     var life = Life()

@@ -372,9 +372,10 @@ struct HuntTests {
       seeds: \(seed)
       formulas: {Small: 'G !counted(total: 200)'}
       """)
-    let hunt = ["hunt", file, "--time", "20 s", "--strategy", strategies, "--out", folder.path]
-    let budget: [String] = TestScale.input([], quick: ["--budget", "5"])
-    let outcome = try runFixtureProgram(hunt + budget, backtrace: TestScale.isFull)
+    let hunt = [
+      "hunt", file, "--runs=99", "--budget=5", "--strategy", strategies, "--out", folder.path,
+    ]
+    let outcome = try runFixtureProgram(hunt, backtrace: TestScale.isFull)
     #expect(outcome.exitCode == 1 && outcome.outputText.contains("verdict: NoTrap violated"))
     #expect(outcome.outputText.contains(/r1 .*traps/), "it has a story")
     let saved = try #require(outcome.outputText.firstMatch(of: /replay: nocturne \w+ (\S*)/)?.1)

@@ -34,7 +34,8 @@ struct CallTable {
         .omits("It refuses `RWF_NOWAIT`."),
       CallRow(.pwritev2, K.sysPwritev2, .int, .address, .int, .long, .long, .flags)
         .omits("It refuses `RWF_NOWAIT`."),
-      CallRow(.sendfile, K.sysSendfile, .int, .int, .address, .size),
+      CallRow(.sendfile, K.sysSendfile, .int, .int, .address, .size)
+        .omits("It reads no device, and copies at once, so a later write never changes its bytes."),
       CallRow(.ioSetup, K.sysIOSetup, .int, .address),
       CallRow(.ioDestroy, K.sysIODestroy, .address),
       CallRow(.ioSubmit, K.sysIOSubmit, .address, .long, .address)
@@ -84,7 +85,8 @@ struct CallTable {
   private static var openFiles: [CallRow] {
     let isHint: String = "It is only a hint."
     return [
-      CallRow(.fstat, K.sysFstat, .int, .address),
+      CallRow(.fstat, K.sysFstat, .int, .address)
+        .omits("Only a change of data, names, modes or times moves a time, as under `noatime`."),
       CallRow(.fstatfs, K.sysFstatfs, .int, .address),
       CallRow(.lseek, K.sysLseek, .int, .long, .int)
         .omits("`SEEK_HOLE` finds no hole before the end, as Linux allows."),
@@ -124,7 +126,8 @@ struct CallTable {
       CallRow(.chdir, K.sysChdir, .text),
       CallRow(.getcwd, K.sysGetcwd, .output, .size),
       CallRow(.truncate, K.sysTruncate, .text, .long),
-      CallRow(.chmod, K.sysChmod, .text, .mode),
+      CallRow(.chmod, K.sysChmod, .text, .mode).omits(
+        "The bits setuid and setgid are only stored."),
       CallRow(.fchmodat, K.sysFchmodat, .int, .text, .mode),
       CallRow(.chown, K.sysChown, .text, .int, .int),
       CallRow(.lchown, K.sysLchown, .text, .int, .int),
@@ -161,6 +164,7 @@ struct CallTable {
     let receiving: String = "It refuses `MSG_TRUNC` on TCP."
     let controls: String =
       sending + " Its control messages are `SCM_RIGHTS`, `SCM_CREDENTIALS` and `IP_PKTINFO`."
+      + " A socket that waits in its own queue is never closed."
     return [
       CallRow(.socket, K.sysSocket, .int, .flags, .int)
         .omits("It has TCP and UDP over IPv4, Unix sockets, and netlink's lists of interfaces."),

@@ -183,6 +183,8 @@ extension Kernel {
       } else {
         try memory.store(words: [position], at: offset)
       }
+      // Linux fills a pipe only once.
+      if target is PipeEnd { break }
     }
     return attempt.progress
   }

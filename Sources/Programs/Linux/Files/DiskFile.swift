@@ -79,12 +79,21 @@ final class DiskFile: SeekableFile {
       if error == .eio { follow { $0.load(from: self) } }
       throw error
     }
-    follow { $0.pages.write(Bytes(bytes.prefix(place[1].int)), at: place[0].int) }
+    follow {
+      $0.clearTail(upTo: place[0].int)
+      $0.pages.write(Bytes(bytes.prefix(place[1].int)), at: place[0].int)
+    }
     return place[0].int..<place[0].int + place[1].int
   }
 
   override func resize(to size: Int) throws(Errno) {
-    defer { follow { $0.pages.resize(to: (try? status().size) ?? size) } }
+    defer {
+      follow {
+        let length: Int = (try? status().size) ?? size
+        $0.clearTail(upTo: length)
+        $0.pages.resize(to: length)
+      }
+    }
     try kernel.callDisk("ftruncate", handle, JSON(size))
   }
 

@@ -36,6 +36,12 @@ final class MappedCopy {
     }
   }
 
+  /// Call it before the file grows. A store past its end, in its last page, never becomes its data.
+  func clearTail(upTo length: Int) {
+    let count: Int = min(length, pages.size.roundedUp(to: Layout.pageSize)) - pages.size
+    if count > 0 { pages.write(Bytes(zeros: count), at: pages.size) }
+  }
+
   /// A file through which the stores go; nil while no mapping can have any.
   var writer: DiskFile? { holders.first(where: \.canStore)?.file }
 

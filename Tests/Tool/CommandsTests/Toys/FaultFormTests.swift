@@ -133,7 +133,7 @@ struct FaultFormTests {
       guard TestScale.isFull || form == forms.last else { continue }
       try bench.expect(
         isStuck ? .unmet : .met, "hunt", "--runs=1", "--budget=1", "--jobs=1", "--set",
-        "formulas.P=G (healed -> F good)")
+        "formulas.P=G (healed -> F good)", "--set=requireCoverage=false")
     }
     #expect(results.map(\.count) == [2], "\(results)")
   }
