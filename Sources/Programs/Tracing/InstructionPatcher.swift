@@ -26,10 +26,15 @@
       let frames: FrameTable = FrameTable(elf)
       // None of Go's code has frames, so each of its many candidates would cost a search.
       let isGo: Bool = elf.sections.contains { $0.name == ".go.buildinfo" }
+      // A segment of code may also hold tables, with many candidates.
+      let text: Range<Int> =
+        elf.sections.first { $0.name == ".text" }.map { $0.offset..<$0.offset + $0.size } ?? 0..<0
       return found.filter { offset in
         guard let address = elf.address(ofOffset: offset) else { return false }
         var start: Int? = frames.function(at: address).map { offset - (address - $0.lowerBound) }
-        if start == nil, !isGo { start = startOfFunction(before: offset, in: file, code) }
+        if start == nil, !isGo, text.contains(offset) {
+          start = startOfFunction(before: offset, in: file, text)
+        }
         guard let start else {
           return file.read(2, at: offset).last == TrappedInstruction.cpuidByte
             && beforeCpuidInGo.contains { file.read($0.count, at: offset - $0.count) == $0 }
@@ -44,19 +49,14 @@
     /// For code without an entry in the table of frames, as from an assembler: the place shortly
     /// before an offset to which some `call` leads. No call leads to a table of constants.
     private static func startOfFunction(
-      before offset: Int, in file: DescriptorFile, _ code: [ELFFile.Segment]
+      before offset: Int, in file: DescriptorFile, _ text: Range<Int>
     ) -> Int? {
       let call: UInt8 = 0xE8
       let length: Int = 5
-      guard let segment = code.first(where: { $0.offset..<$0.offset + $0.fileSize ~= offset })
-      else { return nil }
       // Safe: each index is at least one instruction before the end.
       return unsafe file.withBytes { bytes in
         var nearest: Int?
-        for place in stride(
-          from: segment.offset,
-          through: min(segment.offset + segment.fileSize, bytes.count) - length, by: 1)
-        {
+        for place in text.clamped(to: 0..<max(bytes.count - length, 0)) {
           // Safe: as above.
           guard unsafe bytes[place] == call else { continue }
           let target: Int =
